@@ -9,7 +9,7 @@ const { builtinRules } = createRequire(realpathSync(process.argv[1]))("eslint/us
 const recommended = [...builtinRules].filter(([, rule]) => rule.meta.docs.recommended).map(([name]) => [name, "error"]);
 
 const browser = `AbortController AbortSignal Blob TextDecoder TextDecoderStream TextEncoder URL atob btoa confirm crypto fetch
-  history location performance sessionStorage setTimeout`.split(/\s+/);
+  history localStorage location performance sessionStorage setTimeout`.split(/\s+/);
 
 module.exports = [
   // Do not add a source file to this list.

@@ -1,167 +1,126 @@
-// Shows and edits one key. Every write is a compare-and-set against the entry that the user has seen.
-import { compareAndSet, freshest, readKey } from "./api.js";
-import { bestFormat, escaped, fits, formats, fromBuffer, size, toArray } from "./bytes.js";
-import { $, element, note, update } from "./dom.js";
+// The user's actions in the editor. Each changes the state, from which the page is then rendered.
+import { escaped, fits, fromBuffer, size, toArray } from "./bytes.js";
+import { $, element } from "./dom.js";
+import { Edit } from "./edit.js";
+import { addressOf } from "./tree.js";
+import { lockWarning, render } from "./view.js";
 
-/** A text area is slow with more; such a value is shown whole only on request. */
-const LARGE_BYTES = 64 << 10;
-const PREVIEW_BYTES = 2048;
+/** The `open` edit, and by their keys those that were `left` before their write had an outcome. */
+const state = { open: new Edit(""), left: new Map() };
 
-/**
- * The open key. `base` is the entry that the edit started from, and `latest` the last one read; either is null for an absent
- * key. `held` is the whole value behind a preview. `writes` tells a read that a write overtook it.
- */
-let state = { key: "", base: null, held: "", format: "text" };
+export const hasUnsavedEdit = () => [state.open, ...state.left.values()].some((edit) => edit.isAtRisk);
+const mayDiscard = (edit) => !edit.isChanged || confirm("Discard the unsaved edit?");
 
-const draft = () => (state.format === "preview" ? state.held : formats[state.format].parse($("#value").value));
-const inConflict = () => state.latest !== undefined && state.latest?.version !== state.base?.version;
-const beginning = (bytes) => formats[bestFormat(bytes)].show(bytes.slice(0, PREVIEW_BYTES)) ?? escaped(bytes.slice(0, PREVIEW_BYTES));
-const shortened = (bytes) => beginning(bytes) + (bytes.length > PREVIEW_BYTES ? `\n… ${size(bytes.length)} in all` : "");
-const lockWarning = (entry) => (entry?.session ? `Locked by session ${entry.session}. Its holder may rely on this key. ` : "");
-
-export const hasUnsavedEdit = () => state.writing || draft() !== (state.base?.value ?? "");
-
+/** Returns the key that is open afterwards, since the user may decline to leave the present one. */
 export function openKey(key) {
-  state = { key, base: null, writes: 0 };
-  $("#key").value = escaped(key);
-  $("#fields").disabled = !key;
-  $("#keep").checked = true;
-  report("", "");
-  load(null);
-  pollKey();
-}
-
-function setDraft(bytes, format = bytes.length > LARGE_BYTES ? "preview" : bestFormat(bytes)) {
-  Object.assign(state, { format, held: bytes });
-  $("#format").value = format;
-  $("#value").readOnly = format === "preview";
-  $("#value").value = format === "preview" ? shortened(bytes) : formats[format].show(bytes);
-}
-
-function load(entry) {
-  state.base = entry;
-  setDraft(entry?.value ?? "");
-  render();
+  const { open, left } = state;
+  open.name = escaped(open.key);
+  if (key !== open.key && (open.isPending || mayDiscard(open))) {
+    state.open = left.get(key) ?? new Edit(key);
+    for (const edit of left.values()) if (edit.key === key || edit.isSaved) left.delete(edit.key);
+    if (open.isPending) left.set(open.key, open);
+    pollKey();
+  }
+  render(state);
+  return state.open.key;
 }
 
 export async function pollKey() {
-  const polled = state;
-  const { key, writes } = polled;
-  if (!key || polled.polling || polled.writing) return;
-  polled.polling = true;
-  const reply = await freshest((member, level) => readKey(member, level, key, polled.latest));
-  polled.polling = false;
-  if (polled !== state) return;
-  if (writes !== state.writes) return pollKey();
-  state.problem = reply.entry === undefined ? reply.message : reply.unconfirmed && "no quorum: may be stale";
-  // A stale read must not replace a newer entry.
-  if (reply.entry !== undefined && (!reply.unconfirmed || state.latest === undefined)) state.latest = reply.entry;
-  if (inConflict() && !hasUnsavedEdit()) load(state.latest);
-  else if (inConflict() && draft() === state.latest?.value) state.base = state.latest;
-  render();
+  await state.open.read();
+  render(state);
 }
 
-function render() {
-  const { key, base, latest, problem } = state;
-  const about = base ? `version ${base.version}, ${size(base.value.length)}` : latest === null && "does not exist; Save creates it";
-  update($("#about"), [key ? [about, base?.flags && `flags ${base.flags}`, problem].filter(Boolean).join("; ") : ""]);
-  $("#delete").disabled = !base;
-  const current = inConflict() ? latest : base;
-  $("#lock").hidden = !current?.session;
-  update($("#lock"), [lockWarning(current)]);
-  $("#lifetime").hidden = !current?.lease && !current?.expires;
-  update($("#lifetime span"), [current?.lease ? `Keep lease ${current.lease}` : `Keep expiry at ${new Date(current?.expires).toLocaleString()}`]);
-  $("#conflict").hidden = !inConflict();
-  if (inConflict()) {
-    const withLifetime = base?.lease || base?.expires ? " Overwriting creates it without a lease or expiry." : "";
-    update($("#conflict p"), [latest ? `The key changed during your edit. Version ${latest.version} is:` : "The key was deleted during your edit." + withLifetime]);
-    update($("#conflict pre"), latest ? [shortened(latest.value)] : []);
+/** Makes a handler that gets the open edit, and renders both before and after anything that it waits for. */
+const action = (change) => async (event) => {
+  state.open.refusal = undefined;
+  const done = change(state.open, event);
+  render(state);
+  await done;
+  render(state);
+};
+
+export const setName = action((edit, name) => (edit.name = name));
+
+function isValid(edit) {
+  if (edit.box.bytes === null) edit.refusal = "Invalid hex: each byte needs two digits.";
+  return edit.box.bytes !== null;
+}
+
+// The version that was downloaded outlives the tab, as the file does. A tab's own download comes first.
+const downloaded = (key) => Number(sessionStorage.getItem("downloaded:" + key) ?? localStorage.getItem("downloaded:" + key));
+
+function rememberDownload({ key, base }) {
+  if (base) for (const storage of [sessionStorage, localStorage]) storage.setItem("downloaded:" + key, base.version);
+}
+
+async function follow(edit, write) {
+  await write;
+  if (edit.write.outcome === "ok" && edit.base?.value === edit.file && downloaded(edit.key)) rememberDownload(edit);
+  render(state);
+  if (edit === state.open && (!document.activeElement.checkVisibility() || document.activeElement.matches("body, :disabled"))) {
+    $(edit.isPending ? "#retry" : "#value").focus();
   }
+  await edit.read();
 }
 
-function report(kind, text, retry) {
-  note($("#outcome"), kind, text);
-  $("#retry").hidden = !retry;
-  $("#retry").onclick = retry;
+function save(edit, base = edit.base) {
+  if (!edit.canSave || !isValid(edit)) return;
+  if (edit.isRenamed) return saveCopy(edit, edit.copy());
+  if (!base?.session || confirm(`${lockWarning(base)}Save anyway? The key stays locked.`)) return follow(edit, edit.put(base));
 }
 
-/** Runs an action on the bytes in the editor, if they are valid. */
-function withDraft(action) {
-  const bytes = draft();
-  if (bytes === null) report("failed", "Invalid hex: each byte needs two digits.");
-  else action(bytes);
+function saveCopy(edit, copy) {
+  if (state.left.get(copy.key)?.isAtRisk) return (edit.refusal = "That key has an unsaved edit of its own, which is listed below.");
+  state.left.delete(copy.key);
+  state.open = copy;
+  location.hash = addressOf(copy.key);
+  return follow(copy, copy.put(null));
 }
 
-/** A plain put would detach the key from its lease, or clear its expiry. */
-function save(base) {
-  withDraft((value) => {
-    const { flags, session } = base ?? {};
-    if (session && !confirm(`${lockWarning(base)}Save anyway? The key stays locked.`)) return;
-    const { lease, expires } = ($("#keep").checked && base) || {};
-    write(compareAndSet(state.key, base, { op: "put", valueBase64: btoa(value), lease, expires }), { value, lease, expires, flags, session });
-  });
-}
-
-/** `entry` is what the key holds if the write succeeds. */
-async function write(send, entry) {
-  const written = state;
-  if (written.writing) return;
-  written.writing = true;
-  written.writes++;
-  report("", "Writing…");
-  const { outcome, version, message } = await send();
-  written.writing = false;
-  if (written !== state) return;
-  if (outcome === "ok") {
-    report("ok", entry ? `Saved as version ${version}.` : "Deleted.");
-    // After a retry, the editor may already be further.
-    if (!(state.base?.version > version)) {
-      state.base = state.latest = entry && { ...entry, version };
-      if (!entry) setDraft("");
-    }
-    $("#keep").checked = true;
-  } else if (outcome === "unknown") {
-    report("unknown", `Indeterminate: ${message}. The write may or may not take effect. Retry never applies it twice.`, () => write(send, entry));
-  } else {
-    report("failed", `Failed, nothing was written: ${outcome === "conflict" ? "the key has changed since it was read" : message}.`);
-  }
-  render();
-  if (!document.activeElement.checkVisibility() || document.activeElement.matches("body, :disabled")) {
-    $(outcome === "unknown" ? "#retry" : "#value").focus();
-  }
-  pollKey();
-}
-
-$("#save").onclick = () => save(state.base);
-$("#mine").onclick = () => save(state.latest);
-$("#theirs").onclick = () => {
-  report("", "");
-  load(state.latest);
-  $("#value").focus();
-};
-$("#delete").onclick = () => {
-  if (confirm(`${lockWarning(state.base)}Delete ${escaped(state.key)}?`)) write(compareAndSet(state.key, state.base, { op: "delete" }), null);
-};
-$("#value").onkeydown = (event) => {
-  if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) save(state.base);
-};
-$("#format").onchange = ({ target }) => {
-  const format = target.value;
-  target.value = state.format;
-  withDraft((bytes) => {
-    if (format === "preview" || fits(format, bytes)) setDraft(bytes, format);
-    else report("failed", "That format would change the bytes of this value.");
-  });
-};
-$("#upload").onclick = () => $("#file").click();
-$("#file").onchange = async ({ target }) => {
+async function loadFile(edit, { target }) {
   const [file] = target.files;
-  if (file.size > 64 << 20) report("failed", `The file has ${size(file.size)}, which is too large for this page.`);
-  else setDraft(fromBuffer(await file.arrayBuffer()));
   target.value = "";
-};
-$("#download").onclick = () => withDraft((bytes) => {
-  const href = URL.createObjectURL(new Blob([toArray(bytes)], { type: "application/octet-stream" }));
-  element("a", { href, download: escaped(state.key).split("/").at(-1) || "value" }).click();
+  edit.follows = false;
+  if (file.size > 64 << 20) return (edit.refusal = `The file has ${size(file.size)}, which is too large for this page.`);
+  const bytes = fromBuffer(await file.arrayBuffer());
+  if (edit.isPending) edit.refusal = "The file was not loaded, because a write had no outcome yet.";
+  else if (edit.box.bytes === edit.file || mayDiscard(edit)) edit.load(bytes, downloaded(edit.key));
+}
+
+function download(edit) {
+  if (!isValid(edit)) return;
+  edit.follows = false;
+  rememberDownload(edit);
+  const href = URL.createObjectURL(new Blob([toArray(edit.box.bytes)], { type: "application/octet-stream" }));
+  element("a", { href, download: escaped(edit.key).split("/").at(-1) || "value" }).click();
   URL.revokeObjectURL(href);
+}
+
+$("#key").oninput = ({ target }) => setName(target.value);
+$("#value").oninput = $("#value").onchange = action((edit, { target }) => edit.type(target.value));
+$("#value").oncopy = $("#value").ondragstart = action((edit) => (edit.follows = false));
+$("#keep").onclick = action((edit, { target }) => (edit.keepsLifetime = target.checked));
+$("#save").onclick = action((edit) => save(edit));
+$("#value").onkeydown = (event) => {
+  if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) $("#save").click();
+};
+$("#mine").onclick = action((edit) => save(edit, edit.latest));
+$("#theirs").onclick = action((edit) => {
+  edit.write = undefined;
+  edit.takeLatest();
+  $("#value").focus();
 });
+$("#retry").onclick = action((edit) => follow(edit, edit.attempt(edit.write)));
+$("#delete").onclick = action((edit) =>
+  confirm(`${lockWarning(edit.base)}Delete \u2066${escaped(edit.key)}\u2069?`) && follow(edit, edit.delete()));
+$("#format").onchange = action((edit, { target: { value: format } }) => {
+  if (!isValid(edit)) return;
+  if (format === "preview" || fits(format, edit.box.bytes)) edit.show(edit.box.bytes, format);
+  else edit.refusal = "That format would change the bytes of this value.";
+});
+$("#upload").onclick = action((edit) => {
+  edit.follows = false;
+  $("#file").click();
+});
+$("#file").onchange = action(loadFile);
+$("#download").onclick = action(download);

@@ -3,20 +3,16 @@ import { members } from "./api.js";
 import { escaped, fromUrl, unescaped } from "./bytes.js";
 import { pollLeases, pollMember, pollSessions } from "./cluster.js";
 import { $, sleep } from "./dom.js";
-import { hasUnsavedEdit, openKey, pollKey } from "./editor.js";
+import { hasUnsavedEdit, openKey, pollKey, setName } from "./editor.js";
 import { compareModes, pollModes } from "./modes.js";
 import { address, folder, showTree } from "./tree.js";
 
 const place = { prefix: "", key: "" };
 
 function go(prefix, key) {
-  if (key !== place.key && (!hasUnsavedEdit() || confirm("Discard the unsaved edit?"))) {
-    place.key = key;
-    openKey(key);
-    compareModes(key);
-  }
-  place.prefix = prefix;
-  $("#key").value = escaped(place.key);
+  const opened = openKey(key);
+  if (opened !== place.key) compareModes(opened);
+  Object.assign(place, { prefix, key: opened });
   if (unescaped($("#prefix").value) !== prefix) $("#prefix").value = escaped(prefix);
   history.replaceState(null, "", address(prefix, place.key));
   showTree(prefix, place.key);
@@ -48,8 +44,10 @@ await signIn();
 window.onhashchange = followAddress;
 window.onbeforeunload = (event) => void (hasUnsavedEdit() && event.preventDefault());
 $("#prefix").oninput = ({ target }) => go(unescaped(target.value), place.key);
-$("#key").onchange = ({ target }) => go(place.prefix, unescaped(target.value));
+// While a key is open, another name is that of a copy, unless Enter opens it.
+$("#key").onchange = ({ target }) => place.key || go(place.prefix, unescaped(target.value));
 $("#key").onkeydown = (event) => {
+  if (event.isComposing) return;
   if (event.key !== "Enter" && (event.key !== "Tab" || event.shiftKey || place.key)) return;
   go(place.prefix, unescaped(event.target.value));
   if (!place.key) return;
@@ -58,7 +56,7 @@ $("#key").onkeydown = (event) => {
 };
 $("#new").onclick = () => {
   go(place.prefix, "");
-  if (!place.key) $("#key").value = escaped(folder());
+  if (!place.key) setName(escaped(folder()));
   $("#key").focus();
 };
 $("#forget").onclick = () => {

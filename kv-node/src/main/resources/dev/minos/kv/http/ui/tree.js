@@ -15,6 +15,7 @@ let rows = [];
 let following = new AbortController();
 
 export const address = (wanted, key) => `#prefix=${toUrl(wanted)}&key=${toUrl(key)}`;
+export const addressOf = (key) => address(prefix, key);
 export const folder = () => prefix.slice(0, prefix.lastIndexOf("/") + 1);
 
 export function showTree(wanted, key) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import dev.minos.kv.fixture.TestCluster;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -29,13 +31,15 @@ final class UiIT {
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
 
     private static Browser browser;
+    private static TestCluster shared;
 
     @TempDir
     Path directory;
 
     @BeforeAll
-    static void start() throws Exception {
+    static void start(@TempDir Path data) throws Exception {
         browser = Browser.start("--host-resolver-rules=MAP rebound.test 127.0.0.1");
+        shared = TestCluster.embedded(data, 1);
     }
 
     @AfterAll
@@ -43,6 +47,14 @@ final class UiIT {
         if (browser != null) {
             browser.close();
         }
+        if (shared != null) {
+            shared.close();
+        }
+    }
+
+    @BeforeEach
+    void leaveTheLastPage() {
+        browser.light().open("about:blank").complaints();
     }
 
     /** Each node leads one group, so some writes go to another origin than the page's. */
@@ -168,14 +180,7 @@ final class UiIT {
     }
 
     private static void aLostResponseIsIndeterminateUntilRetried(UiPage page) throws Exception {
-        browser.run("""
-                const real = fetch;
-                window.fetch = async (url, options) => {
-                  const response = await real(url, options);
-                  if (!url.endsWith('/txn') || !response.ok) return response;
-                  window.fetch = real;
-                  throw new TypeError('lost');
-                };""");
+        page.loseNextResponse();
         page.click("#new");
         page.press("b", Keys.TAB, "once", Keys.TAB, Keys.ENTER);
         page.awaitText("#outcome.unknown", "Indeterminate");
@@ -187,36 +192,105 @@ final class UiIT {
     }
 
     @Test
+    void aLoadedFileConflictsWithAChangeSinceItsDownload() throws Exception {
+        UiPage page = new UiPage(browser, shared);
+        page.edit("file", "original");
+        Path file = page.download(directory);
+        page.putMeanwhile("file", "theirs");
+        page.load(file, "mine");
+        page.click("#save");
+        page.awaitText("#outcome.failed", "the key has changed");
+        page.awaitText("#conflict pre", "theirs");
+        assertEquals("theirs", page.valueOf("file"));
+    }
+
+    @Test
+    void savingUnderAnotherNameMakesACopy() throws Exception {
+        UiPage page = new UiPage(browser, shared);
+        page.edit("name", "value");
+        page.saveAs("copy");
+        page.awaitText("#outcome.ok", "Saved");
+        assertEquals(List.of("value", "value"), List.of(page.valueOf("name"), page.valueOf("copy")));
+        browser.await("location.hash.endsWith('key=copy')");
+    }
+
+    @Test
+    void textThatIsTypedAfterAnIndeterminateWriteStaysUnsaved() throws Exception {
+        UiPage page = new UiPage(browser, shared);
+        page.edit("retried", "a");
+        page.loseNextResponse();
+        page.appendAndSave("b");
+        page.awaitText("#outcome.unknown", "Indeterminate");
+        browser.find("#value").sendKeys("c");
+        page.click("#retry");
+        page.awaitText("#outcome", "version " + page.stored("retried").get("version"));
+        assertFalse(page.texts("#outcome").toString().contains("Saved"));
+        assertTrue(page.isShown("#unsaved"));
+        assertEquals("ab", page.valueOf("retried"));
+        browser.picture("ui-unsaved");
+
+        page.click("#save");
+        page.awaitText("#outcome.ok", "Saved");
+        assertFalse(page.isShown("#unsaved"));
+        assertEquals("abc", page.valueOf("retried"));
+    }
+
+    @Test
+    void theOutcomeOfAWriteIsShownAfterItsKeyWasLeft() throws Exception {
+        UiPage page = new UiPage(browser, shared);
+        page.put("next", "other");
+        page.edit("left", "a");
+        page.holdWrites();
+        page.appendAndSave("b");
+        page.open("", "next");
+        assertEquals(List.of(), browser.run("return asked"));
+        page.awaitText("#others", "left: Writing…");
+        page.releaseWrites();
+        page.awaitText("#others .ok", "left: Saved as version");
+        assertEquals("ab", page.valueOf("left"));
+        assertEquals(List.of("other", ""), page.texts("#value, #outcome"));
+    }
+
+    @Test
+    void aConflictShowsEachDifferenceOfALongValue() throws Exception {
+        UiPage page = new UiPage(browser, shared);
+        String lines = "a line that both have, of 32 B.\n".repeat(64);
+        page.edit("long", lines + "port = 80\n" + lines + "last = ");
+        browser.find("#value").sendKeys("mine");
+        page.putMeanwhile("long", lines + "port = 443\n" + lines + "last = theirs");
+        page.awaitText("#conflict pre", "last = theirs");
+        assertEquals(List.of("443", "80", "theirs", "mine"), page.texts("#conflict mark"));
+        browser.picture("ui-difference");
+    }
+
+    @Test
     void aLockedKeyShowsItsSessionAndIsSavedOnlyAfterAWarning() throws Exception {
-        try (TestCluster cluster = TestCluster.embedded(directory, 1)) {
-            String created = cluster.acknowledged(
-                            "PUT", "/v1/session/create", "{\"TTL\":\"1h\",\"Name\":\"" + MARKUP + "\"}")
-                    .body();
-            String session = new ObjectMapper().readTree(created).get("ID").asText();
-            cluster.acknowledged("PUT", "/v1/kv/leader?flags=18446744073709551615&acquire=" + session, "db1");
-            UiPage page = new UiPage(browser, cluster);
-            browser.open(cluster.uri("n1", "/").toString());
-            page.awaitText("#rows .tag", "locked");
-            page.awaitText("#sessions td", MARKUP);
-            page.open("", "leader");
+        String created = shared.acknowledged(
+                        "PUT", "/v1/session/create", "{\"TTL\":\"1h\",\"Name\":\"" + MARKUP + "\"}")
+                .body();
+        String session = new ObjectMapper().readTree(created).get("ID").asText();
+        shared.acknowledged("PUT", "/v1/kv/leader?flags=18446744073709551615&acquire=" + session, "db1");
+        UiPage page = new UiPage(browser, shared);
+        browser.open(shared.uri("n1", "/").toString());
+        page.awaitText("#rows .tag", "locked");
+        page.awaitText("#sessions td", MARKUP);
+        page.open("", "leader");
 
-            browser.run("window.confirm = (text) => { window.warning = text; return false; }");
-            page.appendAndSave("!");
-            assertTrue(String.valueOf(browser.run("return window.warning")).contains(session));
-            assertEquals(List.of(""), page.texts("#outcome"));
-            assertEquals("db1", page.valueOf("leader"));
+        browser.run("window.confirm = (text) => { window.warning = text; return false; }");
+        page.appendAndSave("!");
+        assertTrue(String.valueOf(browser.run("return window.warning")).contains(session));
+        assertEquals(List.of(""), page.texts("#outcome"));
+        assertEquals("db1", page.valueOf("leader"));
 
-            browser.run("window.confirm = () => true");
-            page.click("#save");
-            page.awaitText("#outcome.ok", "Saved");
-            page.awaitText("#lock", session);
-            page.awaitText("#about", "flags 18446744073709551615");
-            browser.picture("ui-lock");
+        browser.run("window.confirm = () => true");
+        page.click("#save");
+        page.awaitText("#outcome.ok", "Saved");
+        page.awaitText("#lock", session);
+        page.awaitText("#about", "flags 18446744073709551615");
+        browser.picture("ui-lock");
 
-            cluster.acknowledged("PUT", "/v1/session/destroy/" + session, "");
-            browser.await("document.querySelector('#lock').hidden && !document.querySelector('#rows .tag')");
-            browser.open("about:blank");
-        }
+        shared.acknowledged("PUT", "/v1/session/destroy/" + session, "");
+        browser.await("document.querySelector('#lock').hidden && !document.querySelector('#rows .tag')");
     }
 
     @Test
@@ -228,8 +302,9 @@ final class UiIT {
             exchange.close();
         });
         site.start();
-        try (TestCluster cluster = TestCluster.embedded(directory, 1)) {
-            String node = cluster.uri("n1", "").toString();
+        try {
+            String node = shared.uri("n1", "").toString();
+            JsonNode keys = storedKeys();
             browser.open("http://127.0.0.1:" + site.getAddress().getPort());
             assertEquals("opaque,refused,refused", browser.run("""
                     const node = arguments[0], body = '{"fetch":"x"}';
@@ -252,12 +327,16 @@ final class UiIT {
             String write = "return fetch('/key/' + arguments[0], {method: 'PUT', body: 'x'}).then(r => r.status)";
             browser.open(node.replace("127.0.0.1", "rebound.test") + "/health");
             assertEquals(403L, browser.run(write, "rebound"));
-            assertTrue(cluster.read("n1", "/key").body().contains("\"keys\":[]"));
+            assertEquals(keys, storedKeys());
             browser.open(node.replace("127.0.0.1", "localhost") + "/health");
             assertEquals(200L, browser.run(write, "own"));
         } finally {
             site.stop(0);
             browser.complaints();
         }
+    }
+
+    private static JsonNode storedKeys() throws Exception {
+        return new ObjectMapper().readTree(shared.read("n1", "/key").body()).required("keys");
     }
 }

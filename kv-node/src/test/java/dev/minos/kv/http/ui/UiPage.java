@@ -7,11 +7,15 @@ import dev.minos.testing.Await;
 import dev.minos.testing.Browser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
 import org.openqa.selenium.interactions.Actions;
 
 /** The page in a browser, and the store behind it. Keys and values have one character for each byte. One thread. */
@@ -64,6 +68,80 @@ record UiPage(Browser browser, TestCluster cluster) {
         awaitText("#about", "version");
     }
 
+    /** Stores a key, and opens it in a new page. That page declines every question, and keeps them in {@code asked}. */
+    void edit(String key, String value) {
+        put(key, value);
+        browser.open("about:blank").open(cluster.uri("n1", "/ui").toString());
+        browser.run("window.asked = []; window.confirm = (question) => !asked.push(question)");
+        browser.await("window.onhashchange");
+        open("", key);
+    }
+
+    /** Somebody else writes the open key, and the page reads it without waiting for its next round. */
+    void putMeanwhile(String key, String value) {
+        put(key, value);
+        Await.until("the page to read " + key, () -> {
+            browser.run("return import('/ui/editor.js').then((editor) => editor.pollKey())");
+            return texts("#value").equals(List.of(value)) || isShown("#conflict");
+        });
+    }
+
+    /** The next write takes effect, but the page gets no response. */
+    void loseNextResponse() {
+        browser.run("""
+                const real = fetch;
+                window.fetch = async (url, options) => {
+                  const response = await real(url, options);
+                  if (!url.endsWith('/txn') || !response.ok) return response;
+                  window.fetch = real;
+                  throw new TypeError('lost');
+                };""");
+    }
+
+    /** Writes stay in the browser until {@link #releaseWrites}. */
+    void holdWrites() {
+        browser.run("""
+                const real = fetch, released = new Promise((resolve) => (window.release = resolve));
+                window.fetch = async (url, options) => {
+                  if (url.endsWith('/txn')) await released;
+                  return real(url, options);
+                };""");
+    }
+
+    void releaseWrites() {
+        browser.run("release()");
+    }
+
+    /** Returns the file, which has the name of the open key. */
+    Path download(Path directory) {
+        browser.driver.executeCdpCommand(
+                "Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", directory.toString()));
+        click("#download");
+        Path file = directory.resolve(String.valueOf(texts("#key").get(0)));
+        Await.until("the download", () -> Files.exists(file));
+        return file;
+    }
+
+    void load(Path file, String content) throws IOException {
+        browser.find("#file").sendKeys(Files.writeString(file, content).toString());
+        awaitText("#value", content);
+    }
+
+    /** Types another name over the key's, and clicks Save with the mouse, which takes the focus from the name. */
+    void saveAs(String name) {
+        browser.find("#key").sendKeys(Keys.chord(Keys.CONTROL, "a"), name);
+        browser.find("#save").click();
+    }
+
+    boolean isShown(String selector) {
+        return browser.all(selector).stream().anyMatch(WebElement::isDisplayed);
+    }
+
+    boolean warnsBeforeClosing() {
+        return browser.run("return !dispatchEvent(new Event('beforeunload', {cancelable: true}))")
+                .equals(true);
+    }
+
     /** Keystrokes go to the element that has the focus. */
     void press(CharSequence... keys) {
         new Actions(browser.driver).sendKeys(keys).perform();
@@ -80,7 +158,8 @@ record UiPage(Browser browser, TestCluster cluster) {
     /** The text, or the value of a field, of each match. */
     List<?> texts(String selector) {
         return (List<?>) browser.run(
-                "return [...document.querySelectorAll(arguments[0])].map(e => e.value ?? e.textContent)", selector);
+                "return [...document.querySelectorAll(arguments[0])].map(e => e.matches('input, textarea') ? e.value : e.textContent)",
+                selector);
     }
 
     void awaitText(String selector, String part) {

@@ -1,0 +1,84 @@
+// Renders the editor from its state. Nothing else writes to that part of the page.
+import { escaped, size } from "./bytes.js";
+import { difference } from "./difference.js";
+import { $, element, note, update } from "./dom.js";
+import { addressOf } from "./tree.js";
+
+export const lockWarning = (entry) => (entry?.session ? `Locked by session ${entry.session}. Its holder may rely on this key. ` : "");
+
+export function render({ open, left }) {
+  renderFields(open);
+  renderEntry(open);
+  renderConflict(open);
+  note($("#outcome"), ...outcome(open));
+  $("#retry").hidden = open.write?.outcome !== "unknown";
+  update($("#others"), [...left.values()].map(leftRow));
+}
+
+function leftRow(edit) {
+  const [kind, text] = outcome(edit);
+  const link = element("a", { href: addressOf(edit.key), dir: "ltr" }, escaped(edit.key));
+  const hint = edit.isAtRisk && edit.write.outcome !== "writing" ? " Open the key to finish your edit." : "";
+  return element("li", { className: "note " + kind }, link, ": ", text, hint);
+}
+
+/** Setting a value moves the caret. */
+function fill(field, value) {
+  if (field.value !== value) field.value = value;
+}
+
+function renderFields(edit) {
+  fill($("#key"), edit.name);
+  fill($("#value"), edit.box.text);
+  fill($("#format"), edit.box.format);
+  $("#value").readOnly = edit.box.format === "preview";
+  $("#keep").checked = edit.keepsLifetime;
+  $("#fields").disabled = !edit.key;
+  $("#unsaved").hidden = !edit.isChanged;
+  $("#save").disabled = !edit.canSave;
+  $("#delete").disabled = !edit.base || edit.isRenamed || edit.isPending;
+  $("#upload").disabled = edit.isPending;
+  update($("#save"), [edit.key && edit.isRenamed ? "Save a copy" : "Save"]);
+}
+
+function about({ base, latest, problem, isRenamed }) {
+  if (isRenamed) return "Enter in the name opens that key.";
+  const version = base && `version ${base.version}` + ("value" in base ? `, ${size(base.value.length)}` : ", as downloaded");
+  return [version || (latest === null && "does not exist; Save creates it"), base?.flags && `flags ${base.flags}`, problem].filter(Boolean).join("; ");
+}
+
+function renderEntry(edit) {
+  update($("#about"), [edit.key ? about(edit) : ""]);
+  const entry = edit.isRenamed ? null : edit.latest;
+  $("#lock").hidden = !entry?.session;
+  update($("#lock"), [lockWarning(entry)]);
+  $("#lifetime").hidden = !entry?.lease && !entry?.expires;
+  update($("#lifetime span"), [entry?.lease ? `Keep lease ${entry.lease}` : `Keep expiry at ${new Date(entry?.expires).toLocaleString()}`]);
+}
+
+function conflict({ base, latest }) {
+  if (!latest) return "The key was deleted during your edit." + (base.lease || base.expires ? " Overwriting creates it without a lease or expiry." : "");
+  return base ? `The key changed during your edit, from version ${base.version} to ${latest.version}.` : `The key already exists, as version ${latest.version}.`;
+}
+
+function renderConflict(edit) {
+  $("#conflict").hidden = !edit.inConflict || edit.isRenamed;
+  if ($("#conflict").hidden) return;
+  update($("#conflict p"), [conflict(edit)]);
+  update($("#conflict pre"), edit.latest ? difference(edit.latest.value, edit.box.bytes ?? "") : []);
+}
+
+/** The kind and the text of the message about the last write. */
+function outcome({ write, refusal, isSaved, isPending }) {
+  if (refusal && !isPending) return ["failed", refusal];
+  switch (write?.outcome) {
+    case "writing": return ["", "Writing…"];
+    case "unknown": return ["unknown", `Indeterminate: ${write.message}. The write may or may not take effect. Retry never applies it twice.`];
+    case "conflict": return ["failed", "Failed, nothing was written: the key has changed since it was read."];
+    case "failed": return ["failed", `Failed, nothing was written: ${write.message}.`];
+    case "ok":
+      if (isSaved) return ["ok", write.entry ? `Saved as version ${write.entry.version}.` : "Deleted."];
+      return ["", `Your last write ${write.entry ? `created version ${write.entry.version}` : "deleted the key"}. There have been changes since.`];
+    default: return ["", ""];
+  }
+}

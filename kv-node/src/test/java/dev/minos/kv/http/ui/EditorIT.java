@@ -1,0 +1,194 @@
+package dev.minos.kv.http.ui;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.kv.fixture.TestCluster;
+import dev.minos.testing.Browser;
+import dev.minos.testing.TakesLong;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** Rarer sequences in the editor at /ui. None may lose a change, or say "Saved" untruly. */
+@TakesLong
+@SuppressWarnings("NullAway.Init") // by start()
+final class EditorIT {
+    private static Browser browser;
+    private static TestCluster cluster;
+    private static UiPage page;
+
+    @TempDir
+    Path directory;
+
+    @BeforeAll
+    static void start(@TempDir Path data) throws Exception {
+        browser = Browser.start();
+        cluster = TestCluster.embedded(data, 1);
+        page = new UiPage(browser, cluster);
+        page.put("elsewhere", "other");
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        if (browser != null) {
+            browser.close();
+        }
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    private static void savingConflictsWith(String key, String value) throws Exception {
+        page.click("#save");
+        page.awaitText("#outcome.failed", "nothing was written");
+        assertEquals(value, page.valueOf(key));
+    }
+
+    private static void overwrite() {
+        browser.await("!document.querySelector('#conflict').hidden");
+        page.click("#mine");
+        page.awaitText("#outcome.ok", "Saved");
+    }
+
+    @Test
+    void aDownloadIsRememberedAfterItsTabIsClosed() throws Exception {
+        page.edit("closed", "original");
+        Path file = page.download(directory);
+        browser.run("sessionStorage.clear()");
+        page.edit("closed", "theirs");
+        page.load(file, "mine");
+        savingConflictsWith("closed", "theirs");
+        overwrite();
+
+        page.load(file, "mine again");
+        assertFalse(page.isShown("#conflict"));
+        page.click("#save");
+        page.awaitText("#outcome.ok", "Saved");
+        assertEquals("mine again", page.valueOf("closed"));
+    }
+
+    @Test
+    void aChangeWhileAFileIsChosenIsAConflict() throws Exception {
+        page.edit("chosen", "original");
+        browser.run("document.querySelector('#file').click = () => {}");
+        page.click("#upload");
+        page.putMeanwhile("chosen", "theirs");
+        page.load(directory.resolve("file"), "mine");
+        savingConflictsWith("chosen", "theirs");
+    }
+
+    @Test
+    void aChangeAfterTheValueWasCopiedIsAConflict() throws Exception {
+        page.edit("pasted", "original");
+        browser.find("#value").sendKeys(Keys.chord(Keys.CONTROL, "a"), Keys.chord(Keys.CONTROL, "c"));
+        page.putMeanwhile("pasted", "theirs");
+        browser.find("#value").sendKeys(Keys.chord(Keys.CONTROL, "a"), "original and mine");
+        savingConflictsWith("pasted", "theirs");
+    }
+
+    @Test
+    void aFileReplacesTypedTextOnlyAfterAQuestion() throws Exception {
+        page.edit("typed", "a");
+        browser.find("#value").sendKeys("b");
+        browser.find("#file")
+                .sendKeys(Files.writeString(directory.resolve("file"), "c").toString());
+        browser.await("asked.length || document.querySelector('#value').value === 'c'");
+        assertEquals(List.of("ab"), page.texts("#value"));
+    }
+
+    @Test
+    void aCopyOfABinaryValueOverwritesAnotherKeyOnlyOnRequest() throws Exception {
+        page.put("taken", "\0\377\2");
+        page.edit("binary", "\0\377\1");
+        page.saveAs("taken");
+        page.awaitText("#conflict p", "already exists");
+        assertEquals(List.of("\\x02", "\\x01"), page.texts("#conflict mark"));
+        assertEquals("\0\377\2", page.valueOf("taken"));
+        overwrite();
+        assertEquals("\0\377\1", page.valueOf("taken"));
+    }
+
+    @Test
+    void savedIsSaidOnlyOfTheNameAndTheValueThatAreShown() {
+        page.edit("said", "a");
+        page.appendAndSave("b");
+        page.awaitText("#outcome.ok", "Saved");
+        browser.find("#key").sendKeys("2");
+        assertFalse(page.texts("#outcome").toString().contains("Saved"));
+        assertFalse(browser.find("#delete").isEnabled());
+        page.press(Keys.BACK_SPACE);
+        page.awaitText("#outcome.ok", "Saved");
+        page.putMeanwhile("said", "theirs");
+        assertEquals(List.of("theirs"), page.texts("#value"));
+        assertFalse(page.texts("#outcome").toString().contains("Saved"));
+    }
+
+    @Test
+    void textThatIsTypedDuringADeleteStays() {
+        page.edit("deleted", "a");
+        page.holdWrites();
+        browser.run("window.confirm = () => true");
+        page.click("#delete");
+        browser.find("#value").sendKeys("b");
+        page.releaseWrites();
+        page.awaitText("#about", "does not exist");
+        assertEquals(List.of("ab"), page.texts("#value"));
+        assertTrue(page.warnsBeforeClosing());
+    }
+
+    @Test
+    void anEditWhoseWriteFailsAfterItWasLeftIsKept() throws Exception {
+        page.edit("kept", "a");
+        page.holdWrites();
+        page.appendAndSave("b");
+        assertFalse(browser.find("#delete").isEnabled());
+        page.open("", "elsewhere");
+        cluster.acknowledged("DELETE", "/key/kept", "");
+        page.releaseWrites();
+        page.awaitText("#others .failed", "kept: Failed");
+        assertTrue(page.warnsBeforeClosing());
+        page.click("#others a");
+        page.awaitText("#conflict p", "deleted");
+        overwrite();
+        assertEquals("ab", page.valueOf("kept"));
+        assertFalse(page.warnsBeforeClosing());
+    }
+
+    @Test
+    void anIndeterminateWriteOfALongKeyIsRetriedAfterItWasLeft() throws Exception {
+        String folder = bytes("הגדרות/שרת 1/");
+        String key = folder + bytes("很长的配置项名称".repeat(12) + "מפתח");
+        page.put(folder + bytes("مفتاح 2"), bytes("قيمة (1)"));
+        page.edit(key, "a");
+        page.loseNextResponse();
+        page.appendAndSave("b");
+        page.awaitText("#outcome.unknown", "Indeterminate");
+        assertTrue(page.warnsBeforeClosing());
+        page.open(folder, folder + bytes("مفتاح 2"));
+        page.awaitText("#others .unknown", "Indeterminate");
+        page.awaitText("#rows", "مفتاح");
+        browser.size(420, 900).picture("ui-long-keys");
+        assertEquals(true, browser.run("return document.documentElement.scrollWidth <= 420"));
+        assertEquals(true, browser.run("""
+                const [, outer, inner] = [...document.querySelectorAll('#path a')].map((a) => a.getBoundingClientRect());
+                return outer.right <= inner.left + 1;"""));
+        browser.size(1200, 900);
+        page.click("#others a");
+        page.awaitText("#outcome.unknown", "Indeterminate");
+        page.click("#retry");
+        page.awaitText("#outcome.ok", "Saved as version " + page.stored(key).get("version"));
+    }
+
+    private static String bytes(String text) {
+        return new String(text.getBytes(UTF_8), ISO_8859_1);
+    }
+}
