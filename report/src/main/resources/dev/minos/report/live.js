@@ -4,7 +4,7 @@
 // state: suite, scenario, number, of, phase, now, elapsed, expected (s; now is the run's clock), nodes [{name, role, term,
 // leader, commit}], links [{from, to, trouble, rate}], faults [{id, fault, from, to}], troubles [..], kinds [{name,
 // answers, failed, unknown (a second), total, median, p99 (ms)}], verdicts [{mode, guarantee, verdict, expectation, met,
-// sentence}], done [{scenario, outcome, sentence}], over, outcome, sentence, directory
+// sentence}], done [{scenario, outcome, sentence}], stopping, over, outcome, sentence, directory
 (() => {
   const { element, drawing, kindColour, kindCss, kindLabel, figures, millis, bytes, style } = minos;
   const REMEMBERED = 120;
@@ -14,24 +14,38 @@
   const MARK = { expected: "✓ ", violated: "✗ ", failed: "! ", unknown: "? " };
   const TITLE = { expected: "As expected", violated: "Violated", failed: "Testbed failed", unknown: "Unknown" };
 
+  const isolated = text => element("bdi", {}, text);
+  let connected = true;
+
   // ---- what is said in words ----
 
   function head(state) {
     find("title").textContent = state.scenario || state.suite;
-    find("meta").textContent = (state.of > 1 ? "scenario " + state.number + " of " + state.of + " of suite " + state.suite + " · " : "") + "seed " + state.seed;
+    find("meta").replaceChildren(...(state.of > 1 ? ["scenario " + state.number + " of " + state.of + " of suite ", isolated(state.suite), " · "] : []), "seed " + state.seed);
     const verdict = find("verdict");
     verdict.className = "verdict verdict-" + (state.over ? state.outcome : state.verdicts.some(v => v.verdict === "violated" && !v.met) ? "violated" : "unknown");
-    find("badge").textContent = state.over ? (MARK[state.outcome] || "") + TITLE[state.outcome] : state.phase;
-    find("heading").textContent = state.over ? state.sentence : (state.scenario || "The scenario") + " is running";
+    find("badge").textContent = state.over ? (MARK[state.outcome] || "") + TITLE[state.outcome] : state.stopping ? "stopping" : state.phase;
+    find("heading").textContent = state.over ? state.sentence : "\u2068" + (state.scenario || "The scenario") + "\u2069 is " + (state.stopping ? "stopping" : "running");
     document.title = (state.over ? TITLE[state.outcome] + ": " : "Live: ") + (state.scenario || state.suite) + " – Minos";
     const left = Math.max(0, state.expected - state.elapsed);
     find("progress").textContent = state.over
-      ? "The run has ended; its files are in " + state.directory + "."
+      ? "The run has ended; its files are in \u2066" + state.directory + "\u2069."
       : state.elapsed > 0
-        ? Math.round(state.elapsed) + " s" + (state.endless ? "" : ", about " + Math.round(left) + " s left") + (state.broken ? " · active faults: " + state.broken : "")
+        ? Math.round(state.elapsed) + " s" + (state.endless || state.stopping ? "" : ", about " + Math.round(left) + " s left") + (state.broken ? " · active faults: " + state.broken : "")
         : "";
-    for (const id of ["stop", "heal"]) find(id).disabled = !!state.over;
-    find("heal").disabled = !!state.over || !state.broken;
+  }
+
+  function message(state) {
+    if (state.over) return "";
+    if (!connected) return "Connection lost: this is the last state that arrived.";
+    return state.stopping ? "Stopping: healing faults, stopping nodes and checking the history." : "";
+  }
+
+  function controls(state) {
+    find("stop").disabled = !connected || !!state.over || !!state.stopping;
+    find("heal").disabled = find("stop").disabled || !state.broken;
+    // A status that is written anew is read out anew.
+    if (find("told").textContent !== message(state)) find("told").textContent = message(state);
   }
 
   function rows(host, heads, lines) {
@@ -89,7 +103,7 @@
     if (now === told) return; // A log that is written anew is read out anew.
     told = now;
     find("faults").replaceChildren(
-      ...lines.map(([when, fault, how]) => element("li", {}, when + ": ", element("b", {}, fault), ", " + how)),
+      ...lines.map(([when, fault, how]) => element("li", {}, when + ": ", element("b", {}, isolated(fault)), ", " + how)),
       ...state.troubles.map(text => element("li", { class: "outcome-failed" }, text)),
     );
     if (!lines.length && !state.troubles.length) find("faults").append(element("li", {}, state.endless ? "None active." : "None so far."));
@@ -98,7 +112,7 @@
   function done(state) {
     const host = find("done");
     if (!state.done.length || state.of < 2) return host.replaceChildren();
-    const list = element("ul", { class: "sentences" }, ...state.done.map(d => element("li", { class: "outcome-" + d.outcome }, (MARK[d.outcome] || "") + d.scenario + ": " + d.sentence)));
+    const list = element("ul", { class: "sentences" }, ...state.done.map(d => element("li", { class: "outcome-" + d.outcome }, MARK[d.outcome] || "", isolated(d.scenario), ": " + d.sentence)));
     host.replaceChildren(element("h2", {}, "Finished scenarios"), list);
   }
 
@@ -199,6 +213,7 @@
   // ---- following ----
 
   function show(state) {
+    connected = true;
     const before = states[states.length - 1];
     // Another scenario has begun: its clock starts again.
     if (before && (before.number !== state.number || state.now < before.now)) states.length = 0;
@@ -209,6 +224,7 @@
 
   function draw(state) {
     head(state);
+    controls(state);
     verdicts(state);
     kinds(state);
     faults(state);
@@ -217,17 +233,18 @@
     minute();
   }
 
-  async function step(id, asked) {
-    find(id).disabled = true;
-    try {
-      const answer = await fetch(id + "?token=" + encodeURIComponent(token), { method: "POST" });
-      find("told").textContent = answer.ok ? asked : await answer.text();
-    } catch {
-      find("told").textContent = "The run no longer responds.";
-    }
+  function connection(works) {
+    connected = works;
+    controls(states[states.length - 1]);
   }
-  find("stop").addEventListener("click", () => step("stop", "Stopping: healing faults, stopping nodes and checking the history."));
-  find("heal").addEventListener("click", () => step("heal", "Healed by hand, which the verdict will say."));
+
+  // The states that follow show what came of a request.
+  async function step(id) {
+    find(id).disabled = true;
+    const answer = await fetch(id + "?token=" + encodeURIComponent(token), { method: "POST" }).catch(() => null);
+    if (!answer?.ok) connection(false);
+  }
+  for (const id of ["stop", "heal"]) find(id).addEventListener("click", () => step(id));
 
   /** The server goes when the command ends; the report stays in this page. */
   async function keepReport() {
@@ -248,10 +265,7 @@
     show(JSON.parse(event.data));
     keepReport().catch(() => {});
   });
-  events.onerror = () => {
-    if (events.readyState !== EventSource.CLOSED) find("told").textContent = "Connection lost; reconnecting.";
-  };
-  events.onopen = () => (find("told").textContent = "");
+  events.onerror = () => connection(false);
 
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => charts.forEach(({ plot }) => plot.redraw(false, true)));
   let resizing = 0;

@@ -74,9 +74,14 @@ class LivePageIT {
             assertEquals(1, source.heals.get());
             browser.await("document.querySelector('#faults').textContent.includes('healed after 3.5 s')");
             browser.await("document.querySelector('#heal').disabled");
+            source.healed = false;
+            browser.await("document.querySelector('#progress').textContent.includes('active faults')");
+            assertEquals("", browser.find("#told").getText(), "the next fault is active");
             browser.find("#stop").click();
             browser.await("document.querySelector('#told').textContent.includes('Stopping')");
             assertEquals(1, source.stops.get());
+            assertFalse(browser.find("#stop").isEnabled());
+            browser.picture("live-stopping");
             source.over = true;
             server.finish(report);
             browser.await("document.querySelector('#report')");
@@ -86,6 +91,8 @@ class LivePageIT {
         assertEquals("✓ As expected", browser.find("#badge").getText());
         assertTrue(browser.find("#heading").getText().startsWith("As expected; default reads"));
         assertFalse(browser.find("#stop").isEnabled());
+        assertEquals("", browser.find("#told").getText());
+        browser.picture("live-ended");
         String live = browser.driver.getWindowHandle();
         browser.find("#report").click();
         browser.driver.getWindowHandles().stream()
@@ -110,6 +117,24 @@ class LivePageIT {
             browser.picture("live-phone");
             assertEquals(List.of(), browser.complaints());
         }
+    }
+
+    @Test
+    @TakesLong
+    void rightToLeftTextStaysInItsPlaceAndALostConnectionIsShown() throws Exception {
+        browser.size(390, 800);
+        try (LiveServer server = LiveServer.start(new LiveSource("很长的名称".repeat(12) + " \u202eשרת"), 0)) {
+            browser.open(server.address());
+            assertEquals(true, browser.run("""
+                    const rest = document.querySelector('#faults li').lastChild, range = new Range();
+                    const left = (i) => (range.setStart(rest, i), range.setEnd(rest, i + 1), range.getBoundingClientRect().left);
+                    return rest.data === ', active' && left(2) < left(7);"""));
+            assertEquals(true, browser.run("return document.documentElement.scrollWidth <= 390"));
+        }
+        browser.await("document.querySelector('#told').textContent.includes('Connection lost')");
+        assertFalse(browser.find("#heal").isEnabled());
+        browser.picture("live-lost");
+        browser.open("about:blank");
     }
 
     @Test

@@ -24,6 +24,7 @@ final class LiveSource implements LiveServer.Source {
         String end = over
                 ? ",\"over\":true,\"outcome\":\"expected\",\"sentence\":\"As expected; default reads: not linearizable.\""
                 : ",\"over\":false";
+        end += ",\"stopping\":" + (stops.get() > 0);
         return "{\"suite\":\"quick\",\"scenario\":\"isolated-leader\",\"number\":2,\"of\":5,\"seed\":\"42\","
                 + "\"phase\":\"running\",\"now\":" + (10 + now) + ",\"elapsed\":" + now + ",\"expected\":34,"
                 + "\"directory\":\"runs/quick/1\",\"broken\":\"" + (healed ? "" : fault) + "\","
