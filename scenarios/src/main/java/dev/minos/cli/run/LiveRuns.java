@@ -11,8 +11,10 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.client.Meter;
 import dev.minos.scenario.internal.file.Suite;
+import dev.minos.scenario.internal.record.MaskedFiles;
 import dev.minos.scenario.internal.run.RunView;
 import dev.minos.system.NodeStatus;
+import dev.minos.system.internal.spi.Secrets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -30,12 +32,14 @@ final class LiveRuns implements LiveServer.Source {
     private final Suite suite;
     private final long seed;
     private final Path directory;
+    private final MaskedFiles masked;
     private final List<RunResult> results = new CopyOnWriteArrayList<>();
     private volatile @Nullable RunView view;
     /** Of the scenario that has ended last; empty while one goes on. */
     private volatile Map<String, ModeResult> judged = Map.of();
 
     private volatile Runnable stop = () -> {};
+    private volatile boolean stopping;
     private volatile boolean over;
     private @Nullable Sample last;
 
@@ -47,10 +51,11 @@ final class LiveRuns implements LiveServer.Source {
             Map<String, Long> bytes,
             Map<String, Double> rates) {}
 
-    LiveRuns(Suite suite, long seed, Path directory) {
+    LiveRuns(Suite suite, long seed, Path directory, Secrets secrets) {
         this.suite = suite;
         this.seed = seed;
         this.directory = directory;
+        this.masked = new MaskedFiles(secrets);
     }
 
     /** What the stop button does, from now on. */
@@ -84,6 +89,7 @@ final class LiveRuns implements LiveServer.Source {
                 .put("of", suite.scenarios().size())
                 .put("number", Math.min(suite.scenarios().size(), results.size() + (over ? 0 : 1)))
                 .put("directory", directory.toString())
+                .put("stopping", stopping)
                 .put("over", over);
         RunView now = view;
         json.put("scenario", now == null ? null : now.scenario().name());
@@ -100,7 +106,7 @@ final class LiveRuns implements LiveServer.Source {
                 .put("scenario", result.scenario().name())
                 .put("outcome", result.conclusion().text())
                 .put("sentence", result.sentence()));
-        return json.toString();
+        return masked.json(json.toString());
     }
 
     private String sentence() {
@@ -248,6 +254,7 @@ final class LiveRuns implements LiveServer.Source {
 
     @Override
     public void stop() {
+        stopping = true;
         stop.run();
     }
 

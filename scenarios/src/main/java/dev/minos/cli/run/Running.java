@@ -146,7 +146,8 @@ final class Running {
     private List<RunResult> perform(Suite suite, ScenarioRun.Setup setup, RunDirectory directory)
             throws IOException, InterruptedException {
         boolean isWatched = style.livePort() >= 0;
-        LiveRuns live = new LiveRuns(suite, seed, directory.path());
+        LiveRuns live =
+                new LiveRuns(suite, seed, directory.path(), place.store().secrets());
         SuiteRun fresh = new SuiteRun(suite, isWatched ? setup.watchedBy(live::began) : setup, directory, result -> {
             live.ended(result);
             if (wasRun(result, suite, directory)) {
@@ -156,7 +157,7 @@ final class Running {
         SuiteRun run = style.reusesClusters() ? fresh.reusingClusters() : fresh;
         run.checkWith(engine);
         live.stopsBy(run::interrupt);
-        try (Interruption interruption = Interruption.of(run::interrupt);
+        try (Interruption interruption = Interruption.of(live::stop);
                 LiveServer server = isWatched ? LiveServer.start(live, style.livePort()) : null) {
             if (server != null) {
                 terminal.println("live     " + server.address());
