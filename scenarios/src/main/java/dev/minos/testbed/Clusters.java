@@ -63,9 +63,13 @@ public final class Clusters implements Systems {
     @Override
     public @Nullable String diskDoubt(Scenario scenario, Path directory, BooleanSupplier stopped)
             throws IOException, InterruptedException {
-        return place.isLocal()
-                ? experiment.doubt(scenario, new RunDirectory(directory.resolve("disks")), stopped)
-                : null;
+        if (place.isLocal()) {
+            return experiment.doubt(scenario, new RunDirectory(directory.resolve("disks")), stopped);
+        }
+        return place.store() instanceof Store.Minos
+                ? null
+                : "only on this machine can Minos find out whether the store keeps data outside {data}, where disk faults"
+                        + " cannot reach it; run the scenario without --hosts";
     }
 
     @Override

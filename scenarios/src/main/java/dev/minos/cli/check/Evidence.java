@@ -48,7 +48,7 @@ record Evidence(int writes, int acknowledged, int reads, int constraining, int d
                 + CheckText.count(writes, reads == 0 ? "operation" : "write");
         return reads == 0
                 ? ofWrites
-                : ofWrites + "; constraining the result: " + CheckText.digits(constraining) + " of "
+                : ofWrites + "; successful: " + CheckText.digits(constraining) + " of "
                         + CheckText.count(reads, "read")
                         + (discarded == 0 ? "" : "; left out by --nil-read any: " + CheckText.digits(discarded));
     }
