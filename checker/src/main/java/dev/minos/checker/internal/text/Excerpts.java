@@ -2,12 +2,13 @@ package dev.minos.checker.internal.text;
 
 import dev.minos.history.Operation;
 import dev.minos.history.Values;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ public final class Excerpts {
         Excerpts all = new Excerpts();
         Map<String, Integer> uses = new HashMap<>();
         operations
-                .flatMap(Excerpts::values)
+                .mapMulti(Excerpts::values)
                 .distinct()
                 .map(Candidate::of)
                 .filter(one -> one.text.length() > limit)
@@ -70,12 +71,13 @@ public final class Excerpts {
     }
 
     /** Collections count only if they were written: a read of a whole set, or a transaction, is shortened by element. */
-    private static Stream<Object> values(Operation op) {
+    private static void values(Operation op, Consumer<Object> to) {
         boolean writes = op.f().equals(Operation.WRITE) || op.f().equals(Operation.CAS);
-        return Stream.of(op.argument(), op.expected(), op.result(), op.actual())
-                .filter(Objects::nonNull)
-                .filter(value ->
-                        value instanceof String || value instanceof Map || (writes && value instanceof Collection));
+        for (Object value : Arrays.asList(op.argument(), op.expected(), op.result(), op.actual())) {
+            if (value instanceof String || value instanceof Map || (writes && value instanceof Collection)) {
+                to.accept(value);
+            }
+        }
     }
 
     /** In sorted order, the most similar value is a neighbour. */

@@ -4,9 +4,9 @@ import dev.minos.history.internal.column.EdnText;
 import dev.minos.history.internal.column.EdnVector;
 import dev.minos.history.internal.column.NumberedList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Values for messages: as EDN if they come from EDN or JSON cannot express them, otherwise as JSON. */
@@ -14,7 +14,9 @@ public final class ValueText {
     private ValueText() {}
 
     public static String of(@Nullable Object value) {
-        return isEdn(value) ? Edn.print(value) : json(value);
+        return isEdn(value)
+                ? Edn.print(value)
+                : json(value, new StringBuilder()).toString();
     }
 
     private static boolean isEdn(@Nullable Object value) {
@@ -27,18 +29,35 @@ public final class ValueText {
         if (value instanceof Map<?, ?> map) {
             return !map.keySet().stream().allMatch(String.class::isInstance) || isEdn(map.values());
         }
-        return value instanceof Collection<?> elements && elements.stream().anyMatch(ValueText::isEdn);
+        for (Object element : value instanceof Collection<?> elements ? elements : List.of()) {
+            if (isEdn(element)) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    private static String json(@Nullable Object value) {
-        if (value instanceof Collection<?> elements) {
-            return elements.stream().map(ValueText::json).collect(Collectors.joining(", ", "[", "]"));
-        }
+    private static StringBuilder json(@Nullable Object value, StringBuilder out) {
         if (value instanceof Map<?, ?> map) {
-            return map.entrySet().stream()
-                    .map(entry -> json(entry.getKey()) + ": " + json(entry.getValue()))
-                    .collect(Collectors.joining(", ", "{", "}"));
+            return joined(map.entrySet(), out.append('{')).append('}');
         }
-        return value instanceof String ? Edn.print(value) : String.valueOf(value);
+        if (value instanceof Collection<?> elements) {
+            return joined(elements, out.append('[')).append(']');
+        }
+        return out.append(value instanceof String ? Edn.print(value) : value);
+    }
+
+    private static StringBuilder joined(Collection<?> elements, StringBuilder out) {
+        String separator = "";
+        for (Object element : elements) {
+            out.append(separator);
+            if (element instanceof Map.Entry<?, ?> entry) {
+                json(entry.getValue(), json(entry.getKey(), out).append(": "));
+            } else {
+                json(element, out);
+            }
+            separator = ", ";
+        }
+        return out;
     }
 }

@@ -25,6 +25,9 @@ public final class OperationText {
 
     /** The same without the outcome. */
     public static String what(Operation op, int limit) {
+        if (op.f().equals("txn") && repeatsSteps(op)) {
+            return "txn " + Formats.value(op.result(), limit);
+        }
         String f = Formats.visible(op.f(), Formats.VALUE_LENGTH);
         String argument = Formats.value(op.argument(), limit);
         String result = Formats.value(op.result(), limit);
@@ -35,7 +38,6 @@ public final class OperationText {
             case Operation.READ -> op.outcome() == Outcome.OK ? request + " → " + result : request;
             case Operation.WRITE -> "write " + argument + (hasResult ? " → " + result : "");
             case Operation.CAS -> "cas " + Formats.value(op.expected(), limit) + " to " + argument;
-            case "txn" -> repeatsSteps(op) ? "txn " + result : hasResult ? request + " → " + result : request;
             default -> hasResult ? request + " → " + result : request;
         };
     }

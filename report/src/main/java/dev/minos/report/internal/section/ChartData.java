@@ -1,5 +1,6 @@
 package dev.minos.report.internal.section;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.checker.measure.ReadStaleness;
 import dev.minos.report.internal.data.Neighbours;
@@ -18,6 +19,7 @@ import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.status.NodeSpan;
 import dev.minos.scenario.internal.status.NodeTrack;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -98,7 +100,11 @@ public final class ChartData {
     }
 
     static String text(Object value) {
-        return JSON.valueToTree(value).toString();
+        try {
+            return JSON.writeValueAsString(value);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** How many bytes the JSON takes in a page. */
