@@ -10,12 +10,13 @@ import java.util.Random;
 /** Random history files, mostly in the usual shape, with rare spellings and with damage. Everything follows from the seed. */
 final class HistoryTexts {
     private static final List<String> COMMON = words("nil|1|2|-7|\"a\"|\"x 1 2 y\"|\"\"|[1 2]|123456789012345678");
-    private static final List<String> RARE =
-            words("true|false|007|-0|+1|1.5|1N|0x1f|1/2|9223372036854775808|:timed-out|:a/b"
+    private static final List<String> RARE = words(
+            "true|false|007|-0|+1|1.5|1N|0x1f|1/2|9223372036854775808|:timed-out|:a/b"
                     + "|:|nile|\"käse\"|\"a\\\"b\"|\"}{:type :ok}\"|\"a\tb\"|(1,2)|[1\t2]|[[1 nil] :k]|[[[[[[[[[1]]]]]]]]]|#{1}|#{2 1 2}|#{}|#{[1] #{:a}}|#{1]|# {1}|[]"
-                    + "|{:type :ok}|#_1 2|3-41|:a-keyword-of-some-length|:another-keyword-of-some-length|:kä|\\}");
+                    + "|{:type :ok}|{}|{1}|{1 2, 1 3}|{nil [1], :a {2 #{3}}}|{1 2]|#_1 2|3-41|:a-keyword-of-some-length|:another-keyword-of-some-length|:kä|\\}");
     private static final List<String> RARE_JSON = words("true|-0|1.5|1e3|9223372036854775808|\"käse\"|\"a\\\"b\"|[]|[1]"
-            + "|[ 1 , null ]|[[1],2]|{\"type\":1}|\"2026-03-04T10:11:12Z\"");
+            + "|[ 1 , null ]|[[1],2]|[1,]|[,1]|[1 2]|{}|{1:2}|{\"a\":1,}|{\"a\":1,\"a\":2}|[[[[[[[[[1]]]]]]]]]"
+            + "|[[\"poll\",{\"k\":[[0,1],[1,\"\"]]}]]|[[\"r\",1,2],[3]]|{\"type\":1}|\"2026-03-04T10:11:12Z\"");
     private static final List<String> LOGGERS = words("INFO  jepsen.util - |12:00{GMT}\tINFO\t[worker 0] jepsen.util: "
             + "|INFO [12:00] jepsen worker 1 - jepsen.print |jepsen.util\t|jepsen.core - |xjepsen.util - |a.jepsen.util - "
             + "|[n1 stderr] |1 :ok :read jepsen.util - |ä jepsen.util - |jepsen.util -|");

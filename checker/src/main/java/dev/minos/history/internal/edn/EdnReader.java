@@ -123,7 +123,7 @@ public final class EdnReader {
         return switch (first) {
             case '(' -> many(')', depth);
             case '[' -> many(']', depth);
-            case '{' -> map(depth);
+            case '{' -> map(many('}', depth));
             case '"' -> string(false);
             case '\\' -> character();
             case '#' -> dispatch(depth);
@@ -154,8 +154,8 @@ public final class EdnReader {
         }
     }
 
-    private Map<@Nullable Object, @Nullable Object> map(int depth) throws IOException {
-        List<@Nullable Object> entries = many('}', depth);
+    /** Keys and values alternate. */
+    static Map<@Nullable Object, @Nullable Object> map(List<?> entries) {
         if (entries.size() % 2 != 0) {
             throw new IllegalArgumentException(
                     "a map key has no value: " + BadInput.brief(Edn.print(entries.get(entries.size() - 1))));

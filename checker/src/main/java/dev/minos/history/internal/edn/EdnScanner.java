@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Scans the EDN that most events consist of, straight from bytes: nil, booleans, whole numbers, keywords, ASCII strings
- * without escapes, and vectors, lists and sets of these. It gives the same values as {@link EdnReader}, and gives up on anything
+ * without escapes, and vectors, lists, sets and maps of these. It gives the same values as {@link EdnReader}, and gives up on anything
  * else, malformed or not. One thread.
  */
 public final class EdnScanner {
@@ -120,6 +120,7 @@ public final class EdnScanner {
             case '"' -> skipString() ? new String(bytes, from, at - 1 - from, StandardCharsets.ISO_8859_1) : UNUSUAL;
             case '[' -> list(']', depth);
             case '(' -> list(')', depth);
+            case '{' -> list('}', depth) instanceof List<?> all && all.size() % 2 == 0 ? EdnReader.map(all) : UNUSUAL;
             case '#' -> from < end && bytes[from] == '{' ? list('}', depth) : UNUSUAL;
             case 'n' -> skip("nil") ? null : UNUSUAL;
             case 't' -> skip("true") ? true : UNUSUAL;
@@ -135,7 +136,8 @@ public final class EdnScanner {
         if (depth == DEEPEST) {
             return UNUSUAL;
         }
-        at += closer == '}' ? 2 : 1;
+        boolean isSet = bytes[at] == '#';
+        at += isSet ? 2 : 1;
         List<@Nullable Object> elements = new ArrayList<>(2);
         while (skipToForm() != closer) {
             Object element = form(depth + 1);
@@ -145,7 +147,7 @@ public final class EdnScanner {
             elements.add(element);
         }
         at++;
-        return closer == '}' ? new LazySet(elements) : Collections.unmodifiableList(elements);
+        return isSet ? new LazySet(elements) : Collections.unmodifiableList(elements);
     }
 
     private boolean skipString() {

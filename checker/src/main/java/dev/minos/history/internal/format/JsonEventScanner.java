@@ -9,7 +9,6 @@ import dev.minos.history.internal.format.JepsenEvents.Raw;
 import dev.minos.history.internal.rows.Fields;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +35,10 @@ final class JsonEventScanner implements LineSource.LineScanner<Raw> {
     /** Wider and deeper records are rare. */
     static final int MOST_FIELDS = 40;
 
-    private static final int DEEPEST = 4;
+    private static final int DEEPEST = 8;
+
+    /** A shorter text cannot exceed the limit on the values of an event. */
+    private static final int LONGEST_NESTED = 1 << 21;
 
     private static final long INDEX = packed("index");
     private static final long TIME = packed("time");
@@ -197,20 +199,16 @@ final class JsonEventScanner implements LineSource.LineScanner<Raw> {
         return content != UNUSUAL;
     }
 
-    /** A scalar, a list of two scalars, or the steps of a transaction. */
     private @Nullable Object value() {
-        if (peek() != '[') {
+        if (peek() != '[' && peek() != '{') {
             return scalar();
         }
-        int from = at++;
-        if (peek() == '[') {
-            PackedSteps packed = steps.scan(buffer, from, end);
+        PackedSteps packed = steps.scan(buffer, at, end);
+        if (packed != null && steps.lineEnds() == 0) {
             at = steps.position();
-            return packed == null || steps.lineEnds() > 0 ? UNUSUAL : packed;
+            return packed;
         }
-        Object first = scalar();
-        Object second = first != UNUSUAL && take(',') ? scalar() : UNUSUAL;
-        return second != UNUSUAL && take(']') ? Arrays.asList(first, second) : UNUSUAL;
+        return end - at <= LONGEST_NESTED ? content(0) : UNUSUAL;
     }
 
     /** Like {@link #scalar}, for a string that many events repeat. */
