@@ -11,12 +11,14 @@ import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -97,6 +99,19 @@ class CheckModelsTest {
                 "hint: the history is not linearizable, but it is valid with the weaker --model total-queue");
         check(0, "--model", "total-queue");
         assertSays("  valid  (", "lost-count 0", "duplicated-count 1", "recovered: 9");
+    }
+
+    @Test
+    @TakesLong
+    void aLongKeyGetsHintsAtAnEarlyMistakeAndAtALateFailure() throws IOException {
+        List<String> operations = new ArrayList<>(Collections.nCopies(200_100, "0 read nil ok 0"));
+        history(operations.toArray(String[]::new));
+        check(1, "--model", "register");
+        assertSays("the initial value would explain this: with --initial 0");
+        operations.addAll(List.of("0 write 1 fail 1", "0 read nil ok 1"));
+        history(operations.toArray(String[]::new));
+        check(1, "--model", "register", "--initial", "0");
+        assertSays("is recorded as :fail");
     }
 
     @Test

@@ -53,7 +53,8 @@ final class Transitions<S> {
             // All steps of a drain are open at once and nearly all are refused at a glance: not worth remembering.
             return compute(state, op);
         }
-        long step = (long) state << 32 | op;
+        // An odd factor keeps the keys distinct. Without it, the hash code would be state ^ op.
+        long step = ((long) state << 32 | op) * 0x9E3779B97F4A7C15L;
         Integer known = steps.get(step);
         if (known == null) {
             budget.reserve(BYTES_PER_STEP);

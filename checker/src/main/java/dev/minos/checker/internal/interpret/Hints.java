@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,9 @@ public final class Hints {
 
     /** On a larger history, the trials would multiply the time of an invariant's check. */
     private static final int MAX_INVARIANT_OPERATIONS = 200_000;
+
+    /** A wrong option shows before so many operations of a key have passed. */
+    private static final int LATE = 200_000;
 
     private static final int RECENT_FAILURES = 3;
 
@@ -72,11 +76,20 @@ public final class Hints {
         try {
             Trials trials = new Trials(history, chosen.format(), options.withModel(chosen.model()), verdict);
             List<String> hints = new ArrayList<>(weakerModels(trials, chosen));
-            hints.addAll(new Hints(trials, verdict.counterexample(), chosen.plain()).find());
+            if (mayBeMistake(trials.shown, verdict.counterexample().culprit())) {
+                hints.addAll(new Hints(trials, verdict.counterexample(), chosen.plain()).find());
+            }
             return hints;
         } catch (OutOfMemoryError full) {
             return List.of(); // The verdict stands; a copy of its key need not fit into the heap.
         }
+    }
+
+    /** The trials of a long key take many times its memory. Only a failure that took effect explains a late violation. */
+    private static boolean mayBeMistake(History key, Operation culprit) {
+        return key.size() <= LATE
+                || culprit.invoked() < key.invoked(LATE)
+                || IntStream.range(0, key.size()).anyMatch(op -> key.outcome(op) == Outcome.FAIL && !key.refused(op));
     }
 
     /** One line that names the weaker models which the whole history satisfies; none if it satisfies none. */
@@ -236,11 +249,11 @@ public final class Hints {
         Object initial = Models.beginning(trials.model());
         List<Object> values = new ArrayList<>();
         scalars(initial, values);
-        scalars(
-                Members.union(operations.stream()
-                        .flatMap(op -> Stream.of(op.argument(), op.expected(), op.result(), op.actual()))
-                        .toList()),
-                values);
+        List<?> recorded = operations.stream()
+                .flatMap(op -> Stream.of(op.argument(), op.expected(), op.result(), op.actual()))
+                .toList();
+        // The union spares the repeated elements of long reads. Steps seldom repeat, and their hash codes collide.
+        scalars(Transactions.areOf(plain) ? recorded : Members.union(recorded), values);
         Map<@Nullable Object, Object> first = new HashMap<>();
         for (Object value : values) {
             Object other = first.putIfAbsent(Rewrites.oneNumberType(value), value);

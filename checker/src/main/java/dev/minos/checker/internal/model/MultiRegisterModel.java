@@ -51,6 +51,11 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
     }
 
     @Override
+    public boolean observes(Operation operation) {
+        return asked(operation).stream().allMatch(Step::reads);
+    }
+
+    @Override
     public @Nullable Map<Object, @Nullable Object> step(Map<Object, @Nullable Object> state, Operation operation) {
         Map<Object, @Nullable Object> registers = new HashMap<>(state);
         return apply(registers, operation) ? registers : null;
