@@ -13,12 +13,12 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.guess.Answers;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,12 +46,10 @@ final class FailedOperations {
         CheckOptions options = question.options;
         boolean triesAnyRead = history.origin().isHomeMade()
                 && (Models.register(options.model()) || options.model().name().matches("kv-append|queue"));
-        Set<String> ofWrites = new HashSet<>();
-        for (int op = 0; triesAnyRead && op < history.size(); op++) {
-            if (history.outcome(op) != Outcome.OK && WRITES.contains(history.f(op))) {
-                ofWrites.add(failure(history, op));
-            }
-        }
+        Set<String> ofWrites = question.unsuccessful()
+                .filter(op -> triesAnyRead && WRITES.contains(history.f(op)))
+                .mapToObj(op -> failure(history, op))
+                .collect(Collectors.toSet());
         return tried(
                 question,
                 op -> mayObserve(history, op, options)
@@ -103,7 +101,7 @@ final class FailedOperations {
         }
         IntPredicate suspect =
                 op -> history.outcome(op) != Outcome.OK && !history.refused(op) && mayBeResponse.test(op);
-        int[] suspects = IntStream.range(0, history.size())
+        int[] suspects = question.unsuccessful()
                 .filter(suspect)
                 .filter(op -> model.isBuiltIn() || isWithheld(question, op))
                 .toArray();

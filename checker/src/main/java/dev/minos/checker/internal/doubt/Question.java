@@ -8,9 +8,11 @@ import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.history.History;
+import dev.minos.history.Outcome;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A history with its verdict as read, and the means to check it again in another reading. One thread. */
@@ -28,6 +30,7 @@ final class Question {
     private final Doubts.Check check;
     private final Duration checking;
     private final long startNanos = System.nanoTime();
+    private int @Nullable [] unsuccessful;
 
     Question(
             History history,
@@ -46,6 +49,20 @@ final class Question {
 
     boolean isViolated() {
         return result.validity() == Validity.INVALID;
+    }
+
+    /** The operations that are not ok. Several rules look only at these, and most histories have few. */
+    IntStream unsuccessful() {
+        if (unsuccessful == null) {
+            IntStream.Builder found = IntStream.builder();
+            for (int op = 0; op < history.size(); op++) {
+                if (history.outcome(op) != Outcome.OK) {
+                    found.add(op);
+                }
+            }
+            unsuccessful = found.build().toArray();
+        }
+        return IntStream.of(unsuccessful);
     }
 
     /** Null for transactions. */

@@ -4,7 +4,6 @@ import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -74,7 +73,8 @@ public final class EqualTimes {
                     && instants[position(events[end])] == instant) {
                 end++;
             }
-            if (end - start > 1) {
+            // Mostly, two events of a key at one time are those of one operation.
+            if (end - start > 2 || (end - start == 2 && (int) events[start] / 2 != (int) events[start + 1] / 2)) {
                 link(events, start, end, predecessors);
             }
         }
@@ -187,11 +187,16 @@ public final class EqualTimes {
             chains.stream().filter(client -> client != kept).forEach(lost::add);
             chains.removeIf(client -> client != kept);
         }
-        events.sort(Comparator.comparingInt(event -> {
+        List<Event> ordered = new ArrayList<>(events.size());
+        List<Event> chained = new ArrayList<>();
+        List<Event> completions = new ArrayList<>();
+        for (Event event : events) {
             boolean isKept = chainsByKey.getOrDefault(event.key(), List.of()).contains(event.client());
-            return isKept ? 0 : event.completes() ? 1 : -1;
-        }));
-        return events;
+            (isKept ? chained : event.completes() ? completions : ordered).add(event);
+        }
+        ordered.addAll(chained);
+        ordered.addAll(completions);
+        return ordered;
     }
 
     /** Each event keeps its line and its index. {@code origins} has the former position of the event at each position. */

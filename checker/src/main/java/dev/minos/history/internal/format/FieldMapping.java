@@ -37,6 +37,7 @@ public final class FieldMapping implements CsvTable.Mapping {
     private final boolean namesOutput;
     private final boolean namesOutcome;
     private final boolean namesNew;
+    private final List<FieldRule> renamings = new ArrayList<>();
     private final List<RuleMatcher> matchers = new ArrayList<>();
     private final OutcomeRules outcomes;
     private final List<String> unexplained = new ArrayList<>();
@@ -86,7 +87,9 @@ public final class FieldMapping implements CsvTable.Mapping {
                     dot = rule.field().indexOf('.', dot + 1)) {
                 parents.add(rule.field().substring(0, dot));
             }
-            if (!rule.renames()) {
+            if (rule.renames()) {
+                renamings.add(rule);
+            } else {
                 matchers.add(new RuleMatcher(rule, this.rules));
             }
         }
@@ -177,37 +180,48 @@ public final class FieldMapping implements CsvTable.Mapping {
         return adopt(flat);
     }
 
-    /** Also adds the new names to {@code from}, so that a rule with a content may use either. */
+    /** The standard fields that the rules fill, each with its content. */
     private Fields renamed(Fields from) {
-        Fields to = from.copy();
         Fields renamed = noFields.copy();
-        for (FieldRule rule : rules) {
+        for (int i = 0; i < renamings.size(); i++) {
+            FieldRule rule = renamings.get(i);
             String name = rule.meaning().equals("order") ? "time" : rule.meaning();
-            if (rule.renames() && from.containsKey(rule.field())) {
+            int position = from.position(rule.field());
+            if (position >= 0) {
                 seen.add(rule.field());
-                to.remove(rule.field());
-                if (!name.equals("ignore") && FieldRule.text(renamed.get(name)).isEmpty()) {
-                    renamed.put(name, from.get(rule.field()));
+                if (!name.equals("ignore")
+                        && (renamed.isEmpty()
+                                || FieldRule.text(renamed.get(name)).isEmpty())) {
+                    renamed.put(name, from.at(position));
                 }
             } else if (name.equals("output") && hasNullParent(from, rule.field())) {
                 renamed.putIfAbsent(name, null);
             }
         }
-        renamed.forEach((name, content) -> {
-            Object standard = to.put(name, content);
-            if (content == null && !FieldRule.text(standard).isEmpty()) {
-                erased.put(name, name);
-            }
-        });
-        if (!matchers.isEmpty()) {
-            renamed.forEach(from::putIfAbsent);
+        return renamed;
+    }
+
+    private void replace(Fields record, Fields renamed) {
+        for (int i = 0; i < renamings.size(); i++) {
+            record.remove(renamings.get(i).field());
         }
-        return to;
+        for (int at = 0; at < renamed.size(); at++) {
+            Object standard = record.put(renamed.name(at), renamed.at(at));
+            if (renamed.at(at) == null && !FieldRule.text(standard).isEmpty()) {
+                erased.put(renamed.name(at), renamed.name(at));
+            }
+        }
     }
 
     private Fields map(long line, Fields record) {
-        Fields from = flattened(record);
-        Fields to = renamed(from);
+        Fields to = flattened(record);
+        // A rule with a content may name a field as it is written, or as it is renamed.
+        Fields from = matchers.isEmpty() ? to : to.copy();
+        Fields renamed = renamed(to);
+        replace(to, renamed);
+        if (!matchers.isEmpty()) {
+            renamed.forEach(from::putIfAbsent);
+        }
         boolean isRow = ofRows != null ? ofRows : !has("invoke") && JsonHistoryReader.isRow(to);
         ofRows = isRow;
         Header header = to.header();
@@ -248,13 +262,15 @@ public final class FieldMapping implements CsvTable.Mapping {
             from.putIfAbsent("error", to.get(header.name(Column.ERROR)));
         }
         List<RuleMatcher> matched = new ArrayList<>();
-        for (RuleMatcher matcher : matchers) {
+        for (int i = 0; i < matchers.size(); i++) {
+            RuleMatcher matcher = matchers.get(i);
             String field = matcher.rule.field();
-            boolean holds = matcher.matches(from.get(field));
+            int position = from.position(field);
+            boolean holds = matcher.matches(from.at(position));
             if (holds) {
                 matched.add(matcher);
             }
-            if (from.containsKey(field)) {
+            if (position >= 0) {
                 seen.add(field);
             }
             if ((holds || matcher.rule.isFlag()) && header.ignored().contains(field)) {

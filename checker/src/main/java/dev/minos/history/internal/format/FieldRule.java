@@ -40,7 +40,8 @@ public record FieldRule(
                     + String.join(", ", OUTCOMES) + " or a function such as read.");
         }
         String[] source = sides[1].split(":", isWord ? 2 : 1);
-        return new FieldRule(meaning, source[0], source.length == 2 ? source[1] : isWord ? "true" : null);
+        return new FieldRule(
+                meaning.intern(), source[0].intern(), source.length == 2 ? source[1] : isWord ? "true" : null);
     }
 
     /** Whether a rule with this field or content survives being printed and pasted. */

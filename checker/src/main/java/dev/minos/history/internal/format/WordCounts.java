@@ -2,7 +2,6 @@ package dev.minos.history.internal.format;
 
 import dev.minos.history.internal.text.BadInput;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 
@@ -10,8 +9,8 @@ import java.util.StringJoiner;
 final class WordCounts {
     private static final int MOST = 12;
 
-    /** By the word and its context. */
-    private final Map<List<String>, Integer> counts = new LinkedHashMap<>();
+    /** By the word as it is printed, with its context after a line end. */
+    private final Map<String, int[]> counts = new LinkedHashMap<>();
 
     private int others;
 
@@ -21,11 +20,15 @@ final class WordCounts {
 
     /** The same word is counted separately for each context, which is printed after it. */
     void add(String word, String context) {
-        List<String> entry = List.of(BadInput.brief(word), context);
-        if (counts.size() < MOST || counts.containsKey(entry)) {
-            counts.merge(entry, 1, Integer::sum);
-        } else {
+        int[] count = context.isEmpty() ? counts.get(word) : null;
+        if (count == null) {
+            String entry = BadInput.brief(word) + (context.isEmpty() ? "" : "\n" + context);
+            count = counts.size() < MOST ? counts.computeIfAbsent(entry, unused -> new int[1]) : counts.get(entry);
+        }
+        if (count == null) {
             others++;
+        } else {
+            count[0]++;
         }
     }
 
@@ -36,7 +39,8 @@ final class WordCounts {
     @Override
     public String toString() {
         StringJoiner text = new StringJoiner(", ", "", others == 0 ? "" : ", others (" + others + ")");
-        counts.forEach((entry, count) -> text.add("'" + entry.get(0) + "'" + entry.get(1) + " (" + count + ")"));
+        counts.forEach((entry, count) -> text.add(
+                "'" + (entry.contains("\n") ? entry.replace('\n', '\'') : entry + "'") + " (" + count[0] + ")"));
         return text.toString();
     }
 }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Fields extends AbstractMap<String, @Nullable Object> {
     private static final int SPARE = 2;
+    private static final int FEW = 12;
 
     /** A list of names, which remembers the lists that have one name more or less. Thread-safe. */
     private static final class Shape {
@@ -42,7 +44,14 @@ public final class Fields extends AbstractMap<String, @Nullable Object> {
             }
         }
 
+        /** The names are interned, as are most that are asked for. */
+        @SuppressWarnings("ReferenceEquality")
         int position(@Nullable Object name) {
+            for (int at = 0; at < names.length && at < FEW; at++) {
+                if (names[at] == name) {
+                    return at;
+                }
+            }
             Integer position = positions.get(name);
             return position == null ? -1 : position;
         }
@@ -104,8 +113,13 @@ public final class Fields extends AbstractMap<String, @Nullable Object> {
         return header;
     }
 
-    int position(String name) {
+    /** -1 if there is no such field. */
+    public int position(String name) {
         return shape.position(name);
+    }
+
+    public String name(int position) {
+        return shape.names[position];
     }
 
     void set(int position, @Nullable Object content) {
@@ -136,7 +150,7 @@ public final class Fields extends AbstractMap<String, @Nullable Object> {
     public @Nullable Object put(String name, @Nullable Object content) {
         int size = size();
         Shape longer = shape.latestLonger;
-        if (longer == null || !longer.names[size].equals(name)) {
+        if (longer == null || !Objects.equals(longer.names[size], name)) {
             int position = shape.position(name);
             if (position >= 0) {
                 Object former = contents[position];

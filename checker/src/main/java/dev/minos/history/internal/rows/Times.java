@@ -68,7 +68,7 @@ public final class Times {
     private void rescale(int finer) {
         long perUnit = BigDecimal.ONE.scaleByPowerOfTen(finer).longValueExact();
         long factor = perUnit / ticksPerUnit;
-        long[] scaled = new long[ticks.length];
+        long[] scaled = size == 0 ? ticks : new long[ticks.length];
         for (int event = 0; event < size; event++) {
             scaled[event] = has(event) ? Math.multiplyExact(ticks[event], factor) : NONE;
         }
