@@ -5,8 +5,8 @@ import dev.minos.history.internal.column.Columns;
 import dev.minos.history.internal.column.EqualTimes;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.format.JepsenEvents.Raw;
+import dev.minos.history.internal.rows.ExactTimes;
 import dev.minos.history.internal.rows.IsoTime;
-import dev.minos.history.internal.rows.Times;
 import dev.minos.history.internal.text.BadInput;
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 /** Sorts events by their times, and leaves the order of equal ones to {@link EqualTimes}. One thread, one file. */
 final class TimeOrder {
     private final PackedEvents events = new PackedEvents();
-    private final Times times = new Times(16);
+    private final ExactTimes times = new ExactTimes(16);
     private final BitSet completions = new BitSet();
     private final IsoTime.Parser isoTimes = new IsoTime.Parser();
 
@@ -52,9 +52,9 @@ final class TimeOrder {
     void replay(Consumer<Raw> to, HistoryDraft draft) {
         int[] order = new int[size()];
         Arrays.setAll(order, event -> event);
-        Times.sort(order, times::compare);
+        ExactTimes.sort(order, times::compare);
         int[] invocations = invocations(order);
-        Times.sort(order, (event, other) -> {
+        ExactTimes.sort(order, (event, other) -> {
             int byTime = times.compare(event, other);
             return byTime != 0 ? byTime : Boolean.compare(completions.get(event), completions.get(other));
         });

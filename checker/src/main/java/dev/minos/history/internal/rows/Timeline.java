@@ -24,7 +24,7 @@ public final class Timeline {
     private static final BigDecimal MOST_NANOS = BigDecimal.valueOf(Long.MAX_VALUE);
 
     private final List<Row> rows;
-    private final Times times;
+    private final ExactTimes times;
     private final long unitNanos;
     private final int[] order;
 
@@ -96,8 +96,8 @@ public final class Timeline {
         return isNone ? null : text;
     }
 
-    private Times instants(IsoTime.Kind kind) {
-        Times parsed = new Times(2 * rows.size());
+    private ExactTimes instants(IsoTime.Kind kind) {
+        ExactTimes parsed = new ExactTimes(2 * rows.size());
         IsoTime.Parser parser = new IsoTime.Parser();
         for (int event = 0; event < 2 * rows.size(); event++) {
             String text = text(event);
@@ -111,13 +111,13 @@ public final class Timeline {
     }
 
     /** One notation holds for the whole file: the one in which every time is a number. */
-    private Times numbers(Notation likely) {
-        Times usual = new Times(2 * rows.size());
+    private ExactTimes numbers(Notation likely) {
+        ExactTimes usual = new ExactTimes(2 * rows.size());
         Reading asUsual = parse(usual, likely);
         if (asUsual.failed() < 0 && asUsual.firstOtherMark() < 0) {
             return usual;
         }
-        Times other = new Times(2 * rows.size());
+        ExactTimes other = new ExactTimes(2 * rows.size());
         int otherFailed = parse(other, likely.other()).failed();
         if (asUsual.failed() >= 0 && otherFailed >= 0) {
             throw malformed(Math.max(asUsual.failed(), otherFailed));
@@ -133,7 +133,7 @@ public final class Timeline {
     /** The first event whose time is no number in a notation, and the first with the other decimal mark; -1 for none. */
     private record Reading(int failed, int firstOtherMark) {}
 
-    private Reading parse(Times into, Notation notation) {
+    private Reading parse(ExactTimes into, Notation notation) {
         int failed = -1;
         int marked = -1;
         for (int event = 0; event < 2 * rows.size(); event++) {
@@ -169,7 +169,7 @@ public final class Timeline {
     }
 
     /** All starts are put before all ends, and the sort is stable. */
-    private int[] sorted(Times by) {
+    private int[] sorted(ExactTimes by) {
         int[] events = new int[2 * rows.size()];
         int count = 0;
         for (int kind = 0; kind < 2; kind++) {
@@ -179,7 +179,7 @@ public final class Timeline {
             }
         }
         events = count < events.length ? Arrays.copyOf(events, count) : events;
-        Times.sort(events, by::compare);
+        ExactTimes.sort(events, by::compare);
         return events;
     }
 

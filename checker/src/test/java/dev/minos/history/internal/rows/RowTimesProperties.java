@@ -69,7 +69,7 @@ final class RowTimesProperties {
         int digits = 1 + random.nextInt(64);
         int scales = 1 + random.nextInt(22);
         List<BigDecimal> all = new ArrayList<>();
-        Times times = new Times(1);
+        ExactTimes times = new ExactTimes(1);
         for (int count = 1 + random.nextInt(70); count > 0; count--) {
             long unscaled = random.nextLong() >> Long.SIZE - digits;
             int scale = random.nextInt(4) == 0 ? random.nextInt(scales) - 1 : 0;
@@ -81,7 +81,7 @@ final class RowTimesProperties {
             }
         }
         int[] order = IntStream.range(0, all.size()).toArray();
-        Times.sort(order, times::compare);
+        ExactTimes.sort(order, times::compare);
         assertEquals(
                 IntStream.range(0, all.size())
                         .boxed()

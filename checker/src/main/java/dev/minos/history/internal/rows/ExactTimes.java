@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The exact times of numbered events. They are longs with a common number of decimals as long as all fit, and objects after
  * that. One thread.
  */
-public final class Times {
+public final class ExactTimes {
     private static final long NONE = Long.MIN_VALUE;
 
     private long[] ticks;
@@ -22,7 +22,7 @@ public final class Times {
 
     private @Nullable BigDecimal @Nullable [] decimals;
 
-    public Times(int expected) {
+    public ExactTimes(int expected) {
         ticks = new long[Math.max(1, expected)];
     }
 
