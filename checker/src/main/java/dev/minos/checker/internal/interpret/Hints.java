@@ -120,7 +120,8 @@ public final class Hints {
         }
         List<String> hints = new ArrayList<>();
         String types = numberTypes();
-        InitialHint initial = InitialHint.find(trials, plain);
+        boolean mayBeInitial = !Models.register(plain) || canSeeInitialValue();
+        InitialHint initial = mayBeInitial ? InitialHint.find(trials, plain) : null;
         // Outside Knossos' convention, accepting any nil would only hide a lost key.
         boolean mayBeKnossos = readsNil() && !trials.isHomeMade();
         Trials.Effect anyNil = mayBeKnossos ? trials.effect(Models.withNilRead(NilRead.ANY, trials.model())) : null;
@@ -142,9 +143,21 @@ public final class Hints {
             hints.add("the initial value and reads of nil would explain this together: with " + both.option()
                     + " --nil-read any " + both.effect().words());
         }
-        return hints.isEmpty() && !Models.invariant(plain)
+        return hints.isEmpty() && mayBeInitial && !Models.invariant(plain)
                 ? InitialHint.partial(trials, plain, counterexample.culprit())
                 : hints;
+    }
+
+    /** False if a write had replaced a register's initial value before any result that the counterexample rests on. */
+    private boolean canSeeInitialValue() {
+        int replaced = operations.stream()
+                .filter(op -> op.outcome() == Outcome.OK && op.f().equals(Operation.WRITE))
+                .mapToInt(Operation::completed)
+                .min()
+                .orElse(History.NEVER);
+        return counterexample.operations().stream()
+                .anyMatch(op ->
+                        !op.f().equals(Operation.WRITE) && op.outcome() != Outcome.INFO && op.invoked() < replaced);
     }
 
     private boolean readsNil() {
