@@ -270,10 +270,13 @@ class ReportPageIT {
 
     @Test
     void aRunIsFoundAndDeletedInTheListOfAllRuns() throws IOException {
-        Path run = Fixtures.leased(directory.resolve("leased/1"), "leased", 6_000, 900, 1);
-        Fixtures.staleValue(directory.resolve("text/2"), "a", "b");
+        Path run = Fixtures.leased(directory.resolve("leased/20261123T140000-763124056"), "leased", 6_000, 900, 1);
+        Fixtures.forbidden(directory.resolve("paused-leader/20261123T140000-763124057"));
         try (RunsServer server = RunsServer.start(directory, 0)) {
-            browser.open(server.address()).find("input[name=q]").sendKeys("as expected 2026-11-23 14:00", Keys.ENTER);
+            browser.open(server.address());
+            assertEquals(
+                    true, browser.run("return runs.offsetWidth <= runs.parentElement.clientWidth"), "all columns fit");
+            browser.find("input[name=q]").sendKeys("as expected 2026-11-23 14:00", Keys.ENTER);
             browser.await("document.querySelector('h1')?.textContent === '1 of 2 runs'");
             browser.find("#runs summary").click();
             browser.picture("serve");

@@ -124,6 +124,7 @@ class RunsServerTest {
         String page = Files.readString(ReportPage.write(suite));
         assertEquals(303, delete("quick/1/second", token()).statusCode());
         assertEquals(page, get("run/quick/1/report.html").body());
+        assertTrue(Files.readString(ReportPage.recheckAndWrite(suite)).contains("compared across 1 scenario"));
         assertEquals(303, delete("quick/1", token()).statusCode());
         assertEquals(0, root.resolve("quick").toFile().list().length);
     }

@@ -86,8 +86,11 @@ public final class Summary {
 
     /** As in the terminal, registers are not mixed with workloads whose modes also name scans and transactions. */
     private Markup comparison() {
-        List<RunOverview> registers =
-                runs.stream().filter(run -> run.info().isOfRegisters()).toList();
+        List<RunOverview> registers = runs.stream()
+                .filter(run -> run.info().isOfRegisters())
+                // A scenario without files would pass for one of registers, the default workload.
+                .filter(run -> !run.info().started().isEmpty())
+                .toList();
         List<RunOverview> compared = registers.isEmpty() ? runs : registers;
         boolean areLevels = compared.stream()
                 .flatMap(run -> run.judgement().modes().stream())
