@@ -117,8 +117,11 @@ class CheckModelsTest {
     @Test
     void aLostElementIsNamedWithWhatMakesTheLossDoubtful() throws IOException {
         history("0 enqueue 7 ok 7", "1 dequeue nil info nil");
+        check(2, "--model", "total-queue");
+        assertSays("is indeterminate and may have removed");
+        history("0 enqueue 7 ok 7", "0 enqueue 8 ok 8", "1 dequeue nil info nil");
         check(1, "--model", "total-queue");
-        assertSays("anomaly: lost-element", "end the test with a drain", "is indeterminate and may have removed");
+        assertSays("anomaly: lost-element", "end the test with a drain", "more elements are missing than");
         history("0 enqueue 7 ok 7", "1 drain nil ok []");
         check(1, "--model", "total-queue");
         assertFalse(output.contains("warning"), output);

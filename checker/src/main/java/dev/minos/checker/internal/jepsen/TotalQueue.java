@@ -203,7 +203,7 @@ public final class TotalQueue implements Invariant {
         Result result(Tally tally) {
             Element lost = first(element -> element.lost() > 0);
             Element unexpected = first(element -> element.unexpected() > 0);
-            int crashed = last(Drains.DRAIN, Outcome.INFO);
+            int crashed = remover();
             if (lost != null && crashed == History.NONE) {
                 return lost(lost, tally);
             }
@@ -221,6 +221,15 @@ public final class TotalQueue implements Invariant {
                     ? Result.valid()
                     : Result.unknown(Tally.text(lost.value) + " is missing, but " + Proof.name(history, crashed)
                             + " is indeterminate and may have removed it");
+        }
+
+        /** An indeterminate operation, if such operations may have removed all missing elements; else {@link History#NONE}. */
+        private int remover() {
+            int drain = last(Drains.DRAIN, Outcome.INFO);
+            long dequeues = Arrays.stream(operations)
+                    .filter(op -> is(op, DEQUEUE) && history.outcome(op) == Outcome.INFO)
+                    .count();
+            return drain == History.NONE && dequeues >= sum(Element::lost) ? last(DEQUEUE, Outcome.INFO) : drain;
         }
 
         private int[] dequeues(Element element) {
@@ -263,7 +272,7 @@ public final class TotalQueue implements Invariant {
             return proof.of("lost-element", culprit, in + ", but " + out);
         }
 
-        /** Jepsen's rule assumes a test that empties the queue, and dequeues that remove nothing unless they succeed. */
+        /** Jepsen's rule assumes a test that empties the queue. */
         private void warnOfDoubts(Tally tally) {
             int filled = -1;
             int emptied = -1;
@@ -281,8 +290,8 @@ public final class TotalQueue implements Invariant {
             }
             int crashed = last(DEQUEUE, Outcome.INFO);
             if (crashed != History.NONE) {
-                tally.warn(Proof.name(history, crashed) + " is indeterminate and may have removed an element; like"
-                        + " Jepsen, total-queue counts that as lost");
+                tally.warn(Proof.name(history, crashed) + " is indeterminate and may have removed an element, but more"
+                        + " elements are missing than such dequeues can explain");
             }
         }
     }

@@ -80,7 +80,8 @@ final class Definitions {
         count("recovered", minus(ok, acknowledged).size());
         if (unexpected.isEmpty()
                 && !lost.isEmpty()
-                && !with("drain", Outcome.INFO).isEmpty()) {
+                && (!with("drain", Outcome.INFO).isEmpty()
+                        || with("dequeue", Outcome.INFO).size() >= lost.size())) {
             return Validity.UNKNOWN;
         }
         return unexpected.isEmpty() && lost.isEmpty() ? Validity.VALID : Validity.INVALID;
