@@ -223,6 +223,14 @@ public final class TotalQueue implements Invariant {
                             + " is indeterminate and may have removed it");
         }
 
+        /** An indeterminate dequeue in a counterexample would seem to explain the one loss that it shows. */
+        private int lastWithOutcome() {
+            return Arrays.stream(operations)
+                    .filter(op -> history.outcome(op) != Outcome.INFO)
+                    .max()
+                    .orElse(operations[operations.length - 1]);
+        }
+
         /** An indeterminate operation, if such operations may have removed all missing elements; else {@link History#NONE}. */
         private int remover() {
             int drain = last(Drains.DRAIN, Outcome.INFO);
@@ -257,8 +265,10 @@ public final class TotalQueue implements Invariant {
             if (drain != History.NONE && Arrays.binarySearch(dequeues, drain) < 0) {
                 proof.with(drain, "the last successful drain; it lacks " + value);
             }
-            int culprit = enqueues.length > 0 ? enqueues[enqueues.length - 1] : operations[operations.length - 1];
-            proof.with(culprit, "the last operation");
+            int culprit = enqueues.length > 0 ? enqueues[enqueues.length - 1] : lastWithOutcome();
+            proof.with(
+                    culprit,
+                    history.outcome(culprit) == Outcome.INFO ? "indeterminate" : "the last completed operation");
             warnOfDoubts(tally);
             String in = element.initial > 0
                     ? "the queue received " + value + " " + Proof.times(element.acknowledged)

@@ -22,28 +22,23 @@ import org.jspecify.annotations.Nullable;
 
 /** The other ways to read a file: with its named processes, its times, its ignored fields and its words. Thread-safe. */
 final class OtherReadings implements Origin.File {
-    /** Jepsen defines the order of its lines and adds fields freely, so a longer file of its kind is read only once. */
-    private static final int MOST_JEPSEN_OPERATIONS = 100_000;
-
     private static final List<String> NAMED = List.of("process=process");
 
     private final Report report;
     private final History history;
     private final Naming naming;
-    private final boolean isReadAgain;
     private @Nullable FieldGuesses guesses;
 
-    private OtherReadings(Report report, Naming naming, boolean isHomeMade) {
+    private OtherReadings(Report report, Naming naming) {
         this.report = report;
         this.naming = naming;
         history = report.history();
-        isReadAgain = isHomeMade || history.size() <= MOST_JEPSEN_OPERATIONS;
     }
 
     static Origin origin(Report report, Naming naming) {
         var format = report.format();
         boolean isHomeMade = HistoryFile.isHomeMade(format);
-        OtherReadings readings = new OtherReadings(report, naming, isHomeMade);
+        OtherReadings readings = new OtherReadings(report, naming);
         boolean takesFields = HistoryFile.hasNamedFields(format);
         List<String> unexplained = takesFields
                 ? report.unexplained()
@@ -62,7 +57,7 @@ final class OtherReadings implements Origin.File {
     @Override
     public List<Reading> readings(boolean ofViolation) throws IOException {
         List<Reading> readings = new ArrayList<>(namedProcesses());
-        if (report.firstLineOutOfOrder() > 0 && isReadAgain) {
+        if (report.firstLineOutOfOrder() > 0) {
             String times = "the times, which contradict the order of the lines (first on line "
                     + report.firstLineOutOfOrder() + ")";
             readings.add(new Reading(Basis.STATED, times, List.of("order=time")));
@@ -71,7 +66,7 @@ final class OtherReadings implements Origin.File {
             String subject = '"' + field + "\" where the field that is named in its place is null";
             readings.add(new Reading(Basis.GUESSED, subject, List.of(field + "=" + field)));
         }
-        if (isReadAgain && (report.hasIgnoredFields() || (ofViolation && readsAnAnswer()))) {
+        if (report.hasIgnoredFields() || (ofViolation && readsAnAnswer())) {
             for (List<String> rules : GuessingReader.groups(ofViolation ? guesses() : guessesOfPass(), ofViolation)) {
                 if (!rules.isEmpty() && !rules.equals(NAMED) && isWorthTrying(rules.get(0), ofViolation)) {
                     readings.add(guessed(rules));

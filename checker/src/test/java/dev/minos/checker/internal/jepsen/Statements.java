@@ -171,8 +171,10 @@ final class Statements {
             assertFalse(returned(op, number(1)));
         } else if (is(role, "tried to add N")) {
             assertEquals(number(1), op.argument());
-        } else if (role.equals("the last operation")) {
-            assertEquals(history.index(history.size() - 1), op.index());
+        } else if (role.equals("the last completed operation")) {
+            for (int later = history.size() - 1; history.index(later) != op.index(); later--) {
+                assertEquals(Outcome.INFO, history.outcome(later));
+            }
         } else {
             assertEquals(
                     op.outcome() == Outcome.OK ? "acknowledged" : op.outcome() == Outcome.INFO ? "indeterminate" : "",
