@@ -59,7 +59,7 @@ enum Layout {
                     .filter(event -> event.call().client % files == number)
                     .toList();
             Path file = directory.resolve("history-" + i + "." + extension);
-            Iterable<String> lines = lines(part)::iterator;
+            Iterable<String> lines = () -> lines(part).iterator();
             arguments.add(Files.write(file, lines).toString());
         }
         return arguments;

@@ -39,8 +39,9 @@ public final class Formats {
         }
         int size =
                 value instanceof Collection<?> all ? all.size() : value instanceof Map<?, ?> all ? all.size() : limit;
-        if (size < limit && Values.text(value).length() <= limit) {
-            return StoredText.label(Values.text(value), limit);
+        String whole = size < limit ? Values.text(value) : null;
+        if (whole != null && whole.length() <= limit) {
+            return StoredText.label(whole, limit);
         }
         if (value instanceof Collection<?> elements) {
             return value instanceof Set ? elements("#{", elements, "}", limit) : elements("[", elements, "]", limit);
