@@ -77,3 +77,10 @@ export function fits(format, bytes) {
 
 export const bestFormat = (bytes) =>
   ["text", "crlf"].find((format) => fits(format, bytes)) ?? (toText(bytes) === null || bytes.includes("\0") ? "hex" : "escaped");
+
+/** Seven characters that tell different bytes apart: FNV-1a, since a page without TLS has no `crypto.subtle`. */
+export function digest(bytes) {
+  let hash = 0x811c9dc5;
+  for (let i = 0; i < bytes.length; i++) hash = Math.imul(hash ^ bytes.charCodeAt(i), 0x01000193);
+  return (hash >>> 0).toString(36).padStart(7, "0");
+}

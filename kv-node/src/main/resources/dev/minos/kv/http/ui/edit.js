@@ -1,6 +1,6 @@
 // The state of the edit of one key, and every change to it. It knows nothing of the page.
 import { compareAndSet, freshest, readKey } from "./api.js";
-import { bestFormat, escaped, formats, size, unescaped } from "./bytes.js";
+import { bestFormat, digest, escaped, formats, size, unescaped } from "./bytes.js";
 
 /** A text area is slow with more; such a value is shown whole only on request. */
 const LARGE_BYTES = 64 << 10;
@@ -24,7 +24,7 @@ export class Edit {
   keepsLifetime = true;
   /** The bytes of the last file that was loaded. */
   file;
-  /** The last write: its `entry`, null for a delete, and its `outcome`, which is writing, unknown, ok, conflict or failed. */
+  /** The last write: its `entry`, null for a delete, whether it `creates` the key, and its `outcome`, which is writing, unknown, ok, conflict or failed. */
   write;
   /** Why the last read is missing or doubtful. */
   problem;
@@ -70,11 +70,29 @@ export class Edit {
     return Object.assign(new Edit(unescaped(this.name)), { box: this.box, follows: false });
   }
 
-  /** A file derives from the version that was `downloaded`, which may be older than the one in the box. */
-  load(bytes, downloaded) {
-    if (downloaded && !(this.base?.version <= downloaded)) this.base = { version: downloaded };
+  /** A download's name says which version of which key it derives from: `config.vVERSION-KEY-VALUE.txt`, with two digests. */
+  get fileName() {
+    const { key, base } = this;
+    const origin = base ? `.v${base.version}-${digest(key)}-${base.digest ?? digest(base.value)}` : "";
+    return (escaped(key).split("/").at(-1) || "value").replace(/(?<=.)(\.\w+)?$/, origin + "$&");
+  }
+
+  /** A file derives from the version in its name. Any other file derives from none, so it conflicts with a stored value. */
+  load(bytes, fileName) {
+    const origin = fileName.match(`\\.v(\\d+)-${digest(this.key)}-(\\w{7})`);
+    this.base = origin && { version: Number(origin[1]), digest: origin[2] };
     this.file = bytes;
     this.show(bytes);
+    this.#rebase();
+  }
+
+  /** Overwriting the latest entry loses nothing if it has the bytes of the box, or those that were downloaded. */
+  #rebase() {
+    const { base, latest } = this;
+    if (!latest) return;
+    if (this.box.bytes === latest.value || (base?.digest && base.digest === digest(latest.value))) this.base = latest;
+    // The same version with other bytes was downloaded from another cluster.
+    else if (base?.digest && base.version === latest.version) this.base = null;
   }
 
   /** Reads wait for the outcome of a write, since they cannot tell that write from somebody else's. */
@@ -88,9 +106,8 @@ export class Edit {
     this.problem = reply.entry === undefined ? reply.message : reply.unconfirmed && "no quorum: may be stale";
     // A stale read must not replace a newer entry.
     if (reply.entry !== undefined && (!reply.unconfirmed || this.latest === undefined)) this.latest = reply.entry;
-    if (!this.inConflict) return;
-    if (this.box.bytes === this.latest?.value) this.base = this.latest;
-    else if (this.follows && !this.isChanged) this.takeLatest();
+    this.#rebase();
+    if (this.inConflict && this.follows && !this.isChanged) this.takeLatest();
   }
 
   /** A plain put would detach the key from its lease, or clear its expiry. */
@@ -98,7 +115,7 @@ export class Edit {
     const value = this.box.bytes;
     const { lease, expires } = (this.keepsLifetime && base) || {};
     const send = compareAndSet(this.key, base, { op: "put", valueBase64: btoa(value), lease, expires });
-    return this.attempt({ send, entry: { value, lease, expires, flags: base?.flags, session: base?.session } });
+    return this.attempt({ send, creates: !base, entry: { value, lease, expires, flags: base?.flags, session: base?.session } });
   }
 
   delete() {
@@ -106,10 +123,10 @@ export class Edit {
   }
 
   /** Sends a new write, or an indeterminate one again. `entry` is what the key holds if it succeeds. */
-  async attempt({ send, entry }) {
+  async attempt({ send, creates, entry }) {
     this.write = { send, entry, outcome: "writing" };
     const { outcome, version, message } = await send();
-    this.write = { send, entry: entry && { ...entry, version }, outcome, message };
+    this.write = { send, creates, entry: entry && { ...entry, version }, outcome, message };
     if (outcome !== "ok") return;
     if (!entry && !this.isChanged) this.show("");
     this.base = this.latest = this.write.entry;

@@ -46,16 +46,8 @@ function isValid(edit) {
   return edit.box.bytes !== null;
 }
 
-// The version that was downloaded outlives the tab, as the file does. A tab's own download comes first.
-const downloaded = (key) => Number(sessionStorage.getItem("downloaded:" + key) ?? localStorage.getItem("downloaded:" + key));
-
-function rememberDownload({ key, base }) {
-  if (base) for (const storage of [sessionStorage, localStorage]) storage.setItem("downloaded:" + key, base.version);
-}
-
 async function follow(edit, write) {
   await write;
-  if (edit.write.outcome === "ok" && edit.base?.value === edit.file && downloaded(edit.key)) rememberDownload(edit);
   render(state);
   if (edit === state.open && (!document.activeElement.checkVisibility() || document.activeElement.matches("body, :disabled"))) {
     $(edit.isPending ? "#retry" : "#value").focus();
@@ -84,15 +76,14 @@ async function loadFile(edit, { target }) {
   if (file.size > 64 << 20) return (edit.refusal = `The file has ${size(file.size)}, which is too large for this page.`);
   const bytes = fromBuffer(await file.arrayBuffer());
   if (edit.isPending) edit.refusal = "The file was not loaded, because a write had no outcome yet.";
-  else if (edit.box.bytes === edit.file || mayDiscard(edit)) edit.load(bytes, downloaded(edit.key));
+  else if (edit.box.bytes === edit.file || mayDiscard(edit)) edit.load(bytes, file.name);
 }
 
 function download(edit) {
   if (!isValid(edit)) return;
   edit.follows = false;
-  rememberDownload(edit);
   const href = URL.createObjectURL(new Blob([toArray(edit.box.bytes)], { type: "application/octet-stream" }));
-  element("a", { href, download: escaped(edit.key).split("/").at(-1) || "value" }).click();
+  element("a", { href, download: edit.fileName }).click();
   URL.revokeObjectURL(href);
 }
 
@@ -118,9 +109,6 @@ $("#format").onchange = action((edit, { target: { value: format } }) => {
   if (format === "preview" || fits(format, edit.box.bytes)) edit.show(edit.box.bytes, format);
   else edit.refusal = "That format would change the bytes of this value.";
 });
-$("#upload").onclick = action((edit) => {
-  edit.follows = false;
-  $("#file").click();
-});
+$("#upload").onclick = () => $("#file").click();
 $("#file").onchange = action(loadFile);
 $("#download").onclick = action(download);

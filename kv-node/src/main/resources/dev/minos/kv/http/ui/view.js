@@ -56,8 +56,9 @@ function renderEntry(edit) {
   update($("#lifetime span"), [entry?.lease ? `Keep lease ${entry.lease}` : `Keep expiry at ${new Date(entry?.expires).toLocaleString()}`]);
 }
 
-function conflict({ base, latest }) {
+function conflict({ base, latest, box, file }) {
   if (!latest) return "The key was deleted during your edit." + (base.lease || base.expires ? " Overwriting creates it without a lease or expiry." : "");
+  if (!base && box.bytes === file) return `The file's name does not show that it was edited from the stored version ${latest.version}. Overwriting may undo somebody's change.`;
   return base ? `The key changed during your edit, from version ${base.version} to ${latest.version}.` : `The key already exists, as version ${latest.version}.`;
 }
 
@@ -74,7 +75,7 @@ function outcome({ write, refusal, isSaved, isPending }) {
   switch (write?.outcome) {
     case "writing": return ["", "Writing…"];
     case "unknown": return ["unknown", `Indeterminate: ${write.message}. The write may or may not take effect. Retry never applies it twice.`];
-    case "conflict": return ["failed", "Failed, nothing was written: the key has changed since it was read."];
+    case "conflict": return ["failed", `Failed, nothing was written: the key ${write.creates ? "already exists" : "has changed since it was read"}.`];
     case "failed": return ["failed", `Failed, nothing was written: ${write.message}.`];
     case "ok":
       if (isSaved) return ["ok", write.entry ? `Saved as version ${write.entry.version}.` : "Deleted."];

@@ -60,20 +60,51 @@ final class EditorIT {
     }
 
     @Test
-    void aDownloadIsRememberedAfterItsTabIsClosed() throws Exception {
-        page.edit("closed", "original");
+    void aDownloadNamesItsVersionToAnyBrowser() throws Exception {
+        page.edit("closed.txt", "original");
         Path file = page.download(directory);
-        browser.run("sessionStorage.clear()");
-        page.edit("closed", "theirs");
+        String version = page.stored("closed.txt").get("version").asText();
+        assertTrue(file.toString().matches(".*/closed\\.v" + version + "-.*\\.txt"), file::toString);
+        browser.run("sessionStorage.clear(); localStorage.clear()");
+        page.edit("closed.txt", "theirs");
         page.load(file, "mine");
-        savingConflictsWith("closed", "theirs");
+        page.awaitText("#conflict p", "from version " + version);
+        savingConflictsWith("closed.txt", "theirs");
         overwrite();
+    }
 
-        page.load(file, "mine again");
+    @Test
+    void aDownloadIsSavedWhileTheKeyHasItsBytes() throws Exception {
+        page.edit("same", "original");
+        Path file = page.download(directory);
+        page.edit("same", "original");
+        page.load(file, "mine");
         assertFalse(page.isShown("#conflict"));
         page.click("#save");
         page.awaitText("#outcome.ok", "Saved");
-        assertEquals("mine again", page.valueOf("closed"));
+        assertEquals("mine", page.valueOf("same"));
+    }
+
+    @Test
+    void anyOtherFileReplacesADifferentValueOnlyOnRequest() throws Exception {
+        page.edit("test/config", "theirs");
+        Path ofAnotherKey = page.download(directory);
+        page.edit("live/config", "theirs");
+        page.load(ofAnotherKey, "mine");
+        savingConflictsWith("live/config", "theirs");
+        page.awaitText("#conflict p", "The file's name");
+        page.load(directory.resolve("equal"), "theirs");
+        assertFalse(page.isShown("#conflict"));
+        page.load(directory.resolve("different"), "mine");
+        overwrite();
+    }
+
+    @Test
+    void theSameVersionInAnotherClusterIsAConflict() throws Exception {
+        page.edit("twin", "theirs");
+        Path file = page.download(directory);
+        page.load(Path.of(file.toString().replaceFirst("\\w{7}$", "0000000")), "mine");
+        savingConflictsWith("twin", "theirs");
     }
 
     @Test
@@ -111,6 +142,7 @@ final class EditorIT {
         page.edit("binary", "\0\377\1");
         page.saveAs("taken");
         page.awaitText("#conflict p", "already exists");
+        page.awaitText("#outcome.failed", "already exists");
         assertEquals(List.of("\\x02", "\\x01"), page.texts("#conflict mark"));
         assertEquals("\0\377\2", page.valueOf("taken"));
         overwrite();

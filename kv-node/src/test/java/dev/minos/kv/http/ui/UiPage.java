@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.kv.fixture.TestCluster;
 import dev.minos.testing.Await;
 import dev.minos.testing.Browser;
+import java.io.FilenameFilter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -112,14 +113,14 @@ record UiPage(Browser browser, TestCluster cluster) {
         browser.run("release()");
     }
 
-    /** Returns the file, which has the name of the open key. */
+    /** Returns the file, which is the only one in the empty directory. */
     Path download(Path directory) {
         browser.driver.executeCdpCommand(
                 "Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", directory.toString()));
         click("#download");
-        Path file = directory.resolve(String.valueOf(texts("#key").get(0)));
-        Await.until("the download", () -> Files.exists(file));
-        return file;
+        FilenameFilter complete = (parent, name) -> !name.startsWith(".") && !name.endsWith(".crdownload");
+        Await.until("the download", () -> directory.toFile().list(complete).length == 1);
+        return directory.resolve(directory.toFile().list(complete)[0]);
     }
 
     void load(Path file, String content) throws IOException {
