@@ -237,7 +237,8 @@ public final class RunsServer implements AutoCloseable {
 
     private void delete(HttpServerExchange exchange) throws IOException {
         exchange.setMaxEntitySize(16_384);
-        FormDataParser parser = FormParserFactory.builder().build().createParser(exchange);
+        FormDataParser parser =
+                FormParserFactory.builder().withDefaultCharset("UTF-8").build().createParser(exchange);
         FormData form = parser == null ? new FormData(0) : parser.parseBlocking();
         String run = first(form, "run");
         if (!loopback.isToken(first(form, "token"))) {

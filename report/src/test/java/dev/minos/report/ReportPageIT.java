@@ -252,7 +252,7 @@ class ReportPageIT {
         browser.run("document.querySelector('input[name=find]').value = arguments[0]", "\"שלום 1\"");
         browser.find("input[name=find]").sendKeys(Keys.ENTER);
         assertEquals(
-                "write \"\u2067שלום\u2069 1\" @n1",
+                "write \"\u2067שלום 1\u2069\" @n1",
                 browser.find(".timeline .selected text").getDomProperty("textContent"));
     }
 

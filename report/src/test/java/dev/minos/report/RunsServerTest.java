@@ -3,7 +3,9 @@ package dev.minos.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.minos.scenario.Cause;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -127,6 +129,25 @@ class RunsServerTest {
         assertTrue(Files.readString(ReportPage.recheckAndWrite(suite)).contains("compared across 1 scenario"));
         assertEquals(303, delete("quick/1", token()).statusCode());
         assertEquals(0, root.resolve("quick").toFile().list().length);
+    }
+
+    @Test
+    void aSuiteDirectlyBelowTheRootIsListedAndDeletedUnderAnyName() throws Exception {
+        String name = "中文 a+b#c";
+        assumeTrue("UTF-8".equals(System.getProperty("sun.jnu.encoding")));
+        Files.move(suite("expected"), root.resolve(name));
+        assertTrue(get("").body().contains("suite quick"));
+        assertEquals(303, delete(name + "/second", token()).statusCode());
+        assertEquals(303, delete(name, token()).statusCode());
+    }
+
+    @Test
+    void aMissedViolationIsListedInTheWordsOfTheTerminal() throws Exception {
+        Path run = new RunFixture(root.resolve("missed/1"), "missed").write();
+        Files.writeString(run.resolve("verdict.json"), """
+                {"outcome": "violated", "cause": "%s"}""".formatted(Cause.VIOLATION_NOT_SHOWN.text()));
+        assertTrue(get("?q=expected+violation+not+found").body().contains("<h1>1 of 4 runs</h1>"));
+        assertTrue(get("?verdict=expected+violation+not+found").body().contains("<h1>1 of 4 runs</h1>"));
     }
 
     @Test

@@ -83,6 +83,31 @@ final class CheckPicturesTest {
     }
 
     @Test
+    void keysAndValuesThatLookAlikeAreToldApart() throws IOException {
+        staleRead("a", "caf\u00e9", "cafe\u0301", 9_000);
+        staleRead("1", 1, 2, 2_000);
+        staleRead("k\u202eabc", 1, 2, 1_000);
+
+        assertEquals("write &quot;cafe\\u0301&quot;", check().get(1));
+        assertTrue(out.toString().contains("more keys: \"1\", k?abc"), out::toString);
+    }
+
+    @Test
+    void rightToLeftValuesAndNodesAreIsolatedWhole() throws IOException {
+        Files.writeString(directory.resolve("rtl.jsonl"), """
+                {"process": 0, "type": "invoke", "f": "read", "node": "צומת 1"}
+                {"process": 0, "type": "ok", "f": "read", "node": "צומת 1", "value": "שלום 12 (א)"}
+                """);
+        Path report = directory.resolve("report.html");
+        PrintWriter writer = new PrintWriter(out, true);
+        Main.execute(writer, writer, "check", "--report=" + report, directory + "/rtl.jsonl");
+
+        String page = Files.readString(report);
+        assertTrue(page.contains("· \u2067צומת 1\u2069"), out::toString);
+        assertTrue(page.contains("returned &quot;\u2067שלום 12 (א)\u2069&quot;"), out::toString);
+    }
+
+    @Test
     void theStalestReadOfOneKeyIsDrawn() throws IOException {
         staleRead("a", 10, 11, 7_000);
         staleRead("a", 20, 21, 30_000);

@@ -26,6 +26,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ServeCommandTest {
@@ -92,6 +93,23 @@ class ServeCommandTest {
                 """);
         run(path + "/episode-1");
         return directory.resolve(path);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"expected, 0", "violated, 1"})
+    void checkGivesADeletedScenarioItsRecordedOutcome(String outcome, int code, @TempDir Path suite) throws Exception {
+        Files.writeString(suite.resolve("suite.json"), """
+                {"scenarios": [{"directory": "gone", "outcome": "%s", "sentence": "It is over.", "observations": {},
+                  "modes": {"default": {"verdict": "linearizable", "expected": "linearizable", "met": true}}}]}
+                """.formatted(outcome));
+        StringWriter text = new StringWriter();
+        PrintWriter writer = new PrintWriter(text, true);
+
+        int exit = Main.execute(writer, writer, "check", "--report=" + suite.resolve("page.html"), suite.toString());
+
+        assertEquals(code, exit, text::toString);
+        assertTrue(text.toString().contains("files of this scenario are missing"), text::toString);
+        assertFalse(text.toString().contains("0 operations"), text::toString);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.minos.cli.check;
 import dev.minos.checker.Anomaly;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.internal.explain.OperationPicture;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
@@ -11,6 +12,7 @@ import dev.minos.scenario.internal.result.ModeStatus;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.result.ViolationText;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +24,9 @@ public record CheckText(PrintWriter out) {
     public void print(JudgedHistory judged) {
         int others = judged.sources().files().size() - 1;
         String name = judged.file() + (others > 0 ? " and " + count(others, "more file") : "");
-        out.println(name + ": " + count(judged.operations(), "operation") + ", " + count(judged.keys(), "key") + " ("
-                + judged.format() + ")");
+        String size = count(judged.operations(), "operation") + ", " + count(judged.keys(), "key");
+        boolean isMissing = judged.isOfRun() && !Files.exists(judged.file());
+        out.println(name + ": " + (isMissing ? "no such file" : size + " (" + judged.format() + ")"));
         for (String note : judged.notes()) {
             out.println("  note: " + note);
         }
@@ -108,13 +111,14 @@ public record CheckText(PrintWriter out) {
         List<?> others =
                 found.stream().map(Counterexample::key).distinct().skip(1).toList();
         if (!others.isEmpty()) {
-            String names = AnomalyText.first(others.stream(), KEYS_NAMED);
+            String names = AnomalyText.first(others.stream().map(Phrases::wholeKey), KEYS_NAMED);
             printCut("    and " + others.size() + (others.size() == 1 ? " more key: " : " more keys: ") + names);
         }
     }
 
-    /** Keys and errors can have any length. */
-    private void printCut(String line) {
+    /** Keys and errors can have any length, and invisible characters that reverse the rest of the line. */
+    private void printCut(String text) {
+        String line = text.replaceAll("\\p{Cf}", "?");
         out.println(line.length() <= LONGEST_LINE ? line : line.substring(0, LONGEST_LINE) + "...");
     }
 

@@ -138,8 +138,9 @@ public record HistoryJudge(
         Path directory = Objects.requireNonNullElse(file.getParent(), Path.of(""));
         if (!Files.exists(content) && RecordedRun.hasVerdict(directory)) {
             History none = History.builder().build();
-            RunVerdict verdict = new RecordedRun(directory).recheck(none);
-            return new JudgedHistory(file, Format.JSONL.label(), "", none, 0, List.of(), verdict, true, List.of());
+            RecordedRun run = new RecordedRun(directory);
+            return new JudgedHistory(
+                    file, Format.JSONL.label(), "", none, 0, List.of(), run.recheck(none), true, run.deletion());
         }
         boolean isRun = joined.isEmpty() && !file.equals(HistoryFiles.STANDARD_INPUT) && RecordedRun.isRun(directory);
         HistoryFile source = new HistoryFile(content, reading, isRun ? List.of() : fields, joined);

@@ -4,6 +4,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.Values;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The words for values, keys and operations that all explanations share. */
@@ -21,6 +22,7 @@ public final class Phrases {
     public static final String SETUP = "leads up to the state";
 
     private static final int LONGEST = 100;
+    private static final Pattern INTEGER = Pattern.compile("-?\\d+");
 
     private Phrases() {}
 
@@ -32,6 +34,11 @@ public final class Phrases {
     /** A key: a string as it is, anything else as the file has it. */
     public static String key(@Nullable Object key) {
         return abridged(key instanceof String text ? text : Values.text(key));
+    }
+
+    /** A key that is not abridged. A string of digits is quoted, since the number is another key. */
+    public static String wholeKey(@Nullable Object key) {
+        return key instanceof String text && !INTEGER.matcher(text).matches() ? text : Values.text(key);
     }
 
     /** The hash tells apart long values that begin alike. */

@@ -31,6 +31,7 @@ public final class RecordedRun {
     public static final String WARNINGS = "warnings.txt";
 
     private final RunDirectory directory;
+    private final boolean exists;
     private final RunInfo run;
     /** Missing if the run was killed. */
     private final JsonNode verdict;
@@ -41,6 +42,7 @@ public final class RecordedRun {
     /** @throws HistoryFormatException if a file is malformed */
     public RecordedRun(Path path) throws IOException {
         directory = new RunDirectory(path);
+        exists = Files.isDirectory(path);
         run = RunInfo.read(path);
         verdict = Files.exists(directory.verdict()) ? RunFiles.object(directory.verdict()) : listed(path);
         Path reading = directory.run();
@@ -118,6 +120,13 @@ public final class RecordedRun {
         return !verdict.isMissingNode();
     }
 
+    /** What to tell a reader if the run's directory was deleted. An unknown scenario may never have had one. */
+    public List<String> deletion() {
+        return exists || stored.conclusion() == Conclusion.UNKNOWN
+                ? List.of()
+                : List.of("The files of this scenario are missing, so its outcome is the one that the suite recorded.");
+    }
+
     /** The stored measures of a mode, as JSON; missing if it has none. */
     public JsonNode measures(String mode) {
         return verdict.path("modes").path(mode).path("measures");
@@ -154,8 +163,14 @@ public final class RecordedRun {
         return isFinished() ? stored : recheck(history());
     }
 
-    /** Checks every mode again as the run did, without the measures. A history that is missing is an empty one. */
+    /**
+     * Checks every mode again as the run did, without the measures. A history that is missing is an empty one, but a
+     * scenario without a directory keeps the verdict that its suite recorded.
+     */
     public RunVerdict recheck(History history) throws HistoryFormatException {
+        if (!exists) {
+            return stored;
+        }
         if (history.size() == 0 && stored.modes().isEmpty()) {
             return verdict(history, List.of());
         }

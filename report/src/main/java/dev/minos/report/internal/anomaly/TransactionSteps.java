@@ -78,7 +78,7 @@ public final class TransactionSteps {
 
     /** Without the colon of an EDN keyword. */
     private static String word(@Nullable Object word) {
-        return Formats.key(String.valueOf(word).replaceFirst("^:", ""));
+        return Formats.key(word instanceof Number ? word : String.valueOf(word).replaceFirst("^:", ""));
     }
 
     private static String value(@Nullable Object value) {

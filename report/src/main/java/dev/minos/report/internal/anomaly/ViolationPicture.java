@@ -278,7 +278,7 @@ final class ViolationPicture {
             parts.add(StoredText.sentence(role, 60));
         }
         if (op.node() != null) {
-            parts.add(Formats.visible(op.node(), 20));
+            parts.add(StoredText.label(op.node(), 20));
         }
         if (!OperationText.took(op).isEmpty()) {
             parts.add(OperationText.took(op));

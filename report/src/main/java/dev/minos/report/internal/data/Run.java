@@ -8,7 +8,6 @@ import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.fault.internal.support.Durations;
 import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
-import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.output.MeasuresJson;
 import dev.minos.scenario.internal.result.FaultWindow;
@@ -77,7 +76,7 @@ public record Run(
         return new Run(
                 anchor(info.scenario()),
                 info,
-                verdict(recorded, history, Files.isDirectory(directory) ? source : Source.STORED),
+                verdict(recorded, history, source),
                 recorded::measures,
                 FaultWindow.read(directory.resolve("faults.jsonl"), end),
                 tracks,
@@ -96,9 +95,8 @@ public record Run(
         if (directory != null && Files.isRegularFile(directory.resolve(RecordedRun.WARNINGS))) {
             Files.readAllLines(directory.resolve(RecordedRun.WARNINGS)).forEach(line -> all.add("Warning: " + line));
         }
-        if (directory != null && !Files.isDirectory(directory) && judgement.conclusion() != Conclusion.UNKNOWN) {
-            all.add(
-                    "Warning: The files of this scenario are missing, so its outcome is the one that the suite recorded.");
+        if (directory != null && !Files.isDirectory(directory)) {
+            new RecordedRun(directory).deletion().forEach(line -> all.add("Warning: " + line));
         }
         return all;
     }

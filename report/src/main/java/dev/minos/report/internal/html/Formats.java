@@ -83,7 +83,7 @@ public final class Formats {
 
     /** Empty for an operation without a key. A long key keeps its start and its end, and a hash stands for the rest. */
     public static String key(@Nullable Object key) {
-        String text = key == null ? "" : key instanceof String name ? name : Values.text(key);
+        String text = key == null ? "" : Phrases.wholeKey(key);
         if (text.codePointCount(0, text.length()) > KEY_LENGTH) {
             text = text.substring(0, text.offsetByCodePoints(0, KEY_START)) + "…"
                     + text.substring(text.offsetByCodePoints(text.length(), -KEY_END))

@@ -26,6 +26,7 @@ public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> search
      * One run, suite or search.
      *
      * @param path relative to the root, with slashes
+     * @param verdict the outcome in the words of the terminal
      * @param sentence the result of a search, which has no modes
      * @param answersPerSecond -1 where no page has been made of the run yet
      * @param silenceMillis the longest time without an answered write; -1 unknown
@@ -36,23 +37,25 @@ public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> search
             String system,
             String started,
             Conclusion outcome,
+            String verdict,
             List<Mode> modes,
             String sentence,
             double answersPerSecond,
             double silenceMillis) {
         /** Of a suite, or of a run whose files are damaged. */
         Entry(String path, String name, String started, Conclusion outcome) {
-            this(path, name, "", started, outcome, List.of(), "", -1, -1);
+            this(path, name, "", started, outcome, RunVerdict.outcome(outcome), List.of(), "", -1, -1);
         }
 
         public static Entry ofSearch(String path, String system, String started, Conclusion outcome, String sentence) {
-            return new Entry(path, "search", system, started, outcome, List.of(), sentence, -1, -1);
+            return new Entry(
+                    path, "search", system, started, outcome, RunVerdict.outcome(outcome), List.of(), sentence, -1, -1);
         }
 
         boolean matches(Filter filter) {
             return (filter.scenario().isEmpty() || filter.scenario().equals(name))
                     && (filter.system().isEmpty() || filter.system().equals(system))
-                    && (filter.verdict().isEmpty() || filter.verdict().equals(RunVerdict.outcome(outcome)));
+                    && (filter.verdict().isEmpty() || filter.verdict().equals(verdict));
         }
     }
 
@@ -66,7 +69,7 @@ public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> search
     public List<Entry> entries() throws IOException {
         List<Entry> entries = new ArrayList<>();
         for (Path name : directories(root)) {
-            if (searches.apply(name).isPresent()) {
+            if (searches.apply(name).isPresent() || RunDirectories.isSuite(name)) {
                 add(entries, name);
             } else {
                 for (Path run : directories(name)) {
@@ -119,6 +122,7 @@ public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> search
                     info.system(),
                     info.started(),
                     judgement.conclusion(),
+                    judgement.outcome(),
                     info.inOrder(judgement).stream()
                             .map(mode -> new Mode(mode, judgement.status(mode)))
                             .toList(),

@@ -5,7 +5,6 @@ import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
 import dev.minos.report.internal.section.VerdictMarkup;
 import dev.minos.scenario.internal.result.ModeStatus;
-import dev.minos.scenario.internal.result.RunVerdict;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -67,7 +66,7 @@ public final class RunsPage {
                 """,
                 select("scenario", filter.scenario(), RunsIndex.Entry::name),
                 select("system", filter.system(), RunsIndex.Entry::system),
-                select("verdict", filter.verdict(), entry -> RunVerdict.outcome(entry.outcome())),
+                select("verdict", filter.verdict(), RunsIndex.Entry::verdict),
                 filter.words());
     }
 
@@ -116,7 +115,7 @@ public final class RunsPage {
                 Formats.visible(entry.path(), 200),
                 entry.outcome().text(),
                 Formats.mark(entry.outcome()),
-                RunVerdict.outcome(entry.outcome()),
+                entry.verdict(),
                 entry.modes().stream().map(RunsPage::mode).toList(),
                 Formats.visible(entry.sentence(), 200),
                 entry.answersPerSecond() < 0 ? "–" : Formats.count(Math.round(entry.answersPerSecond())),
