@@ -74,7 +74,8 @@ public final class CheckBenchmark {
 
     private boolean run() throws IOException, InterruptedException {
         System.out.println(options);
-        measure(BASELINE, 100, 1); // The first check makes the launcher's class archive.
+        // The first check may build the launcher's jars and its class archive.
+        measure(BASELINE, 100, 1, Duration.ofMinutes(10));
         System.out.printf("%-46s", "cell");
         sizes.forEach(size -> System.out.printf(Locale.ROOT, " | %,9d: CPU s ratio    MiB ratio", size));
         System.out.println(sizes.size() > 1 ? " | growth" : "");
@@ -107,7 +108,8 @@ public final class CheckBenchmark {
         List<Double> seconds = new ArrayList<>();
         for (int size : sizes) {
             int runs = Integer.parseInt(option("--runs"));
-            Measurement own = measure(cell, size, cell.equals(BASELINE) ? Math.max(3, runs) : runs);
+            Duration limit = Duration.ofSeconds(Long.parseLong(option("--limit")));
+            Measurement own = measure(cell, size, cell.equals(BASELINE) ? Math.max(3, runs) : runs, limit);
             Measurement baseline = baselines.computeIfAbsent(size, unused -> own);
             seconds.add(own.cpuSeconds());
             row.append(String.format(
@@ -140,7 +142,8 @@ public final class CheckBenchmark {
     }
 
     /** The run with the median CPU time, or the first with an unexpected verdict. */
-    private Measurement measure(Cell cell, int size, int runs) throws IOException, InterruptedException {
+    private Measurement measure(Cell cell, int size, int runs, Duration limit)
+            throws IOException, InterruptedException {
         boolean keeps = !option("--keep").isEmpty();
         Path directory = keeps
                 ? Files.createDirectories(Path.of(option("--keep"), cell.name(), String.valueOf(size)))
@@ -149,7 +152,6 @@ public final class CheckBenchmark {
             List<String> command = new ArrayList<>(List.of(
                     option("--launcher"), "check", "--model", cell.workload().model()));
             command.addAll(cell.layout().write(history(cell, size), directory));
-            Duration limit = Duration.ofSeconds(Long.parseLong(option("--limit")));
             List<Measurement> all = new ArrayList<>();
             while (all.size() < runs) {
                 Measurement one = Measurement.of(command, limit, directory);
