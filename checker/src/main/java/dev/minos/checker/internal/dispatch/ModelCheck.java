@@ -57,6 +57,8 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
     private static final int LONG_COUNTER = 64;
     /** Up to this size the search may find a minimal proof for a queue with repeated elements. */
     private static final int SHORT_QUEUE = 40;
+
+    private static final long SHORT_QUEUE_STEPS = 20_000;
     /** Up to this size the search is quick, and its counterexample shows the source of every read. */
     private static final int FEW_TRANSACTIONS = 16;
 
@@ -237,14 +239,14 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
             if (finding.is(Answer.YES)) {
                 return linearizable(MONITOR, finding, monitors.holds(finding.order()));
             }
+            SearchBudget minimizing = startMinimizing();
             if (!monitors.explainsByProof() && whole.size() <= SHORT_QUEUE) {
-                try {
-                    return search(Effort.LITTLE);
-                } catch (SearchBudget.Exceeded spent) {
-                    // The monitor's verdict stands.
+                ModelCounterexample<S> smallest = minimized(new int[0], minimizing.withSteps(SHORT_QUEUE_STEPS));
+                if (smallest.minimal().complete()) {
+                    return violated(ENGINE, finding, explained(smallest));
                 }
             }
-            return violated(MONITOR, finding, monitors.explain(finding, this::recordedAt, startMinimizing()));
+            return violated(MONITOR, finding, monitors.explain(finding, this::recordedAt, minimizing));
         }
 
         /** Null if a little effort does not decide the key. */
@@ -303,15 +305,22 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
             if (finding.is(Answer.YES)) {
                 return linearizable(ENGINE, finding, new ModelProof<>(ofKey, whole, budget).holds(finding.order()));
             }
+            return violated(ENGINE, finding, explained(minimized(finding.blame(), startMinimizing())));
+        }
+
+        private ModelCounterexample<S> minimized(int[] blame, SearchBudget minimizing) {
             ModelHistory shown = ofKey.initial() instanceof QueueModel.State queue
                     ? ModelHistory.of(
                             model,
                             Drains.splitForMinimizing(recorded, queue.elements().size()))
                     : whole;
-            int[] blame = shown.size() == whole.size() ? finding.blame() : new int[0];
-            ModelCounterexample<S> smallest = ModelCounterexample.of(ofKey, shown, blame, startMinimizing());
+            return ModelCounterexample.of(ofKey, shown, shown.size() == whole.size() ? blame : new int[0], minimizing);
+        }
+
+        /** Null if brute force finds a linearization of it. */
+        private @Nullable Counterexample explained(ModelCounterexample<S> smallest) {
             boolean contradicted = smallest.contradicted(budget.withCutoff(null).withSteps(STEPS));
-            return violated(ENGINE, finding, contradicted ? null : smallest.explained(recorded, namesInitial(part)));
+            return contradicted ? null : smallest.explained(recorded, namesInitial(part));
         }
 
         /** A budget of its own, so that the memory of the search is free again for the counterexample. */

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import net.jqwik.api.EdgeCasesMode;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -117,6 +118,34 @@ public final class RepeatedElementsProperties {
             assertTrue(found.operations().size() <= 3, found::toString);
         }
         assertInstanceOf(Verdict.Violated.class, check(new Random(seed), 2, Bug.FINDS_NOTHING));
+    }
+
+    @Example
+    void aShortHistoryThatIsHardToMinimizeHasASmallCounterexample() {
+        HistoryBuilder history = History.builder();
+        history.invoke(3, "enqueue", null, 7).invoke(2, "dequeue", null, null);
+        history.info(3).invoke(1, "dequeue", null, null);
+        history.invoke(4, "dequeue", null, null).ok(2, null);
+        history.invoke(2, "enqueue", null, 5).ok(1, null);
+        history.ok(4, null).invoke(0, "enqueue", null, 5);
+        history.invoke(1, "dequeue", null, null).ok(2);
+        history.invoke(4, "enqueue", null, 3).ok(1, 5);
+        history.invoke(1, "enqueue", null, 5).ok(1);
+        history.invoke(2, "enqueue", null, 2).ok(4);
+        history.invoke(4, "enqueue", null, 6).ok(2);
+        history.ok(4).invoke(1, "enqueue", null, 0);
+        history.invoke(4, "enqueue", null, 3).info(0);
+        history.invoke(5, "dequeue", null, null).ok(1);
+        history.invoke(2, "enqueue", null, 2).ok(2);
+        history.info(5).invoke(2, "dequeue", null, null);
+        history.invoke(1, "enqueue", null, 4).info(2);
+        history.ok(1).invoke(6, "dequeue", null, null);
+        history.info(6).ok(4);
+        history.invoke(9, "drain", null, null).ok(9, List.of(6, 5, 2, 3, 4));
+        Verdict verdict =
+                Linearizability.check(history.build(), CheckOptions.defaults().withModel(Models.named("queue")));
+        Counterexample found = assertInstanceOf(Verdict.Violated.class, verdict).counterexample();
+        assertTrue(found.operations().size() <= 4, found::toString);
     }
 
     /** Ten clients fill a queue slowly, and one drains it. The bug strikes once; one response in a hundred is lost. */
