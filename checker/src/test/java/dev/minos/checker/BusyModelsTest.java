@@ -38,6 +38,21 @@ final class BusyModelsTest {
         assertTrue(found.sentence().contains("process 0 read nothing from register 0"), found.sentence());
     }
 
+    @Test
+    void aStaleReadOfARepeatedValueNeedsNoSearch() {
+        HistoryBuilder clients = run(this::transaction);
+        for (int value : List.of(-1, -1, -2)) {
+            List<?> write = List.of(List.of("w", 0, value), List.of("w", 1, -1));
+            clients.invoke(0, "txn", null, write).ok(0, write);
+        }
+        List<?> stale = List.of(List.of("r", 0, -1), List.of("r", 1, -1));
+        Verdict verdict =
+                check(clients.invoke(0, "txn", null, stale).ok(0, stale).build(), "multi-register", 64);
+        assertEquals("violated by monitor", verdict.word() + " by " + verdict.engines());
+        assertEquals(
+                3, ((Verdict.Violated) verdict).counterexample().operations().size());
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, -1})
     void aCounterThatMovesOneWayIsDecided(long sign) {

@@ -34,10 +34,15 @@ import java.util.stream.Stream;
  * Decides a multi-register if each read has at most one possible source: the initial value, or the last write of another
  * transaction to that register. Each value can then be renamed after its writer. That gives a history of {@code rw-register}
  * with the same legal orders, which is strictly serializable exactly if this one is linearizable.
+ *
+ * <p>Reads with several possible sources are left out. An anomaly of the rest is still a violation, but an order of it proves nothing.
  */
 final class MultiRegisterMonitor implements Monitor {
     /** A sentence names the reads of at most so many transactions. */
     private static final int NAMED = 3;
+
+    /** For each transaction, if the search for a version order can find only a violation. */
+    private static final long STEPS_IF_AMBIGUOUS = 2_000;
 
     private final Subject subject;
     private final ReadSources sources;
@@ -49,16 +54,14 @@ final class MultiRegisterMonitor implements Monitor {
 
     @Override
     public Finding decide() {
-        int impossible = -1;
         for (int op = 0; op < subject.size(); op++) {
             for (int step = sources.begin(op); step < sources.end(op); step++) {
-                if (sources.source(step) == SEVERAL) {
-                    return Finding.unknown("a value that was read has several possible writers");
+                if (sources.source(step) == NONE) {
+                    return Finding.no(Phrases.NO_ORDER, op);
                 }
-                impossible = impossible < 0 && sources.source(step) == NONE ? op : impossible;
             }
         }
-        return impossible < 0 ? serialize() : Finding.no(Phrases.NO_ORDER, impossible);
+        return serialize();
     }
 
     /** The steps of a transaction whose sources are wanted, without the correct reads of its own writes. */
@@ -85,9 +88,21 @@ final class MultiRegisterMonitor implements Monitor {
                     .limit(1)
                     .toList());
         }
-        VersionSearch search = new VersionSearch(seen, graph.view(criterion), new Effort(subject.budget()));
-        List<Cycle> cycles = search.refutation();
-        return cycles.isEmpty() ? Finding.yes(search.serialOrder()) : blame(cycles);
+        boolean isAmbiguous =
+                IntStream.range(0, sources.begin(subject.size())).anyMatch(step -> sources.source(step) == SEVERAL);
+        Effort effort =
+                new Effort(isAmbiguous ? STEPS_IF_AMBIGUOUS * subject.size() : Long.MAX_VALUE, subject.budget());
+        try {
+            VersionSearch search = new VersionSearch(seen, graph.view(criterion), effort);
+            List<Cycle> cycles = search.refutation();
+            return !cycles.isEmpty() ? blame(cycles) : isAmbiguous ? ambiguous() : Finding.yes(search.serialOrder());
+        } catch (Effort.Exhausted spent) {
+            return ambiguous();
+        }
+    }
+
+    private static Finding ambiguous() {
+        return Finding.unknown("a value that was read has several possible writers");
     }
 
     private Finding blame(List<Cycle> cycles) {
@@ -120,7 +135,7 @@ final class MultiRegisterMonitor implements Monitor {
     private List<?> renamed(int op) {
         List<Object> steps = new ArrayList<>(sources.end(op) - sources.begin(op));
         for (int step = sources.begin(op); step < sources.end(op); step++) {
-            if (!sources.repeats(step)) {
+            if (!sources.repeats(step) && sources.source(step) != SEVERAL) {
                 steps.add(List.of(
                         sources.reads(step) ? "r" : "w", (long) sources.register(step), (long) sources.source(step)));
             }
@@ -165,7 +180,9 @@ final class MultiRegisterMonitor implements Monitor {
     public Part project(int[] seeds) {
         List<Operation> operations = new ArrayList<>();
         for (int op : seeds) {
-            List<?> steps = steps(op, source -> source < 0 || Arrays.binarySearch(seeds, source) >= 0)
+            List<?> steps = steps(
+                            op,
+                            source -> source == INITIAL || source == NONE || Arrays.binarySearch(seeds, source) >= 0)
                     .map(step -> Arrays.asList(step.reads() ? "r" : "w", step.register(), step.value()))
                     .toList();
             operations.add(Subject.with(subject.operation(op), steps, steps));

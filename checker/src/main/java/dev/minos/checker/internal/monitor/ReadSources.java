@@ -10,7 +10,8 @@ import java.util.Objects;
 
 /**
  * For each step of the transactions of a multi-register, the transaction that wrote its value. Steps are numbered through
- * the whole history. Immutable once built.
+ * the whole history. Of several writers, those count that began before the read completed and were not overwritten before it
+ * began. If all were overwritten, the source is the one that completed last. Immutable once built.
  */
 final class ReadSources {
     /** The sources of a read that are not a transaction. */
@@ -20,6 +21,9 @@ final class ReadSources {
     static final int SEVERAL = -3;
 
     private static final int NO_STEP = -1;
+
+    /** Two writers make a read ambiguous, and a third may be the reader itself. */
+    private static final int LATEST_WRITERS = 3;
 
     private final int[] first;
     private final Ints registers = new Ints();
@@ -34,10 +38,15 @@ final class ReadSources {
             subject.budget().step();
             matching.add(op, steps(subject, op));
         }
-        for (int op = 0; op < subject.size(); op++) {
+        for (int event : subject.history().events) {
             subject.budget().step();
-            matching.resolve(op);
+            if (event >= 0) {
+                matching.invoke(event);
+            } else {
+                matching.complete(~event);
+            }
         }
+        matching.takeLaterWriters();
     }
 
     /** The steps from {@link #begin} up to {@link #end}. */
@@ -88,7 +97,15 @@ final class ReadSources {
         /** By register, the latest write so far. */
         private final Ints latestWrite = new Ints();
 
-        /** The final writes of transactions form a list for each content: its head, and by step the next one. */
+        /** The last write of each transaction to each register. */
+        private final BitSet finals = new BitSet();
+
+        /** By register, the latest invocation of a writer that has completed; and by step, what that was at its invocation. */
+        private final Ints horizons = new Ints();
+
+        private final Ints horizonOfStep = new Ints();
+
+        /** The final writes so far form a list for each content, by falling completion: its head, and by step the next one. */
         private final Ints heads = new Ints();
 
         private final Ints next = new Ints();
@@ -103,10 +120,7 @@ final class ReadSources {
             }
             first[op + 1] = sources.size();
             for (int step = begin(op); step < end(op); step++) {
-                if (latestWrite.get(register(step)) == step) {
-                    next.set(step, heads.get(contents.get(step)));
-                    heads.set(contents.get(step), step);
-                }
+                finals.set(step, latestWrite.get(register(step)) == step);
             }
         }
 
@@ -115,6 +129,7 @@ final class ReadSources {
             int register = registerNumbers.intern(step.register());
             int content = contentNumbers.intern((long) register << 32 | valueNumbers.intern(step.value()));
             extend(latestWrite, register);
+            extend(horizons, register);
             extend(heads, content);
             registers.add(register);
             contents.add(content);
@@ -135,15 +150,67 @@ final class ReadSources {
             }
         }
 
-        void resolve(int op) {
+        void invoke(int op) {
             for (int step = begin(op); step < end(op); step++) {
-                int write = external.get(step) ? heads.get(contents.get(step)) : NO_STEP;
-                for (; write != NO_STEP && source(step) != SEVERAL; write = next.get(write)) {
-                    if (source(write) != op) {
-                        sources.set(step, source(step) == NONE ? source(write) : SEVERAL);
+                horizonOfStep.add(horizons.get(register(step)));
+                if (finals.get(step)) {
+                    insert(step);
+                }
+            }
+        }
+
+        private void insert(int write) {
+            int before = NO_STEP;
+            int after = heads.get(contents.get(write));
+            for (int place = 1; after != NO_STEP && completed(after) > completed(write); place++) {
+                if (place == LATEST_WRITERS) {
+                    return;
+                }
+                before = after;
+                after = next.get(after);
+            }
+            next.set(write, after);
+            if (before == NO_STEP) {
+                heads.set(contents.get(write), write);
+            } else {
+                next.set(before, write);
+            }
+        }
+
+        void complete(int op) {
+            for (int step = begin(op); step < end(op); step++) {
+                int write = external.get(step) ? ofOther(heads.get(contents.get(step)), op) : NO_STEP;
+                if (write != NO_STEP) {
+                    int horizon = horizonOfStep.get(step);
+                    int rival = ofOther(next.get(write), op);
+                    boolean isAmbiguous = (rival != NO_STEP && completed(rival) > horizon)
+                            || (source(step) == INITIAL && horizon < 0);
+                    sources.set(step, isAmbiguous ? SEVERAL : source(write));
+                } else if (finals.get(step)) {
+                    horizons.set(register(step), Math.max(horizons.get(register(step)), subject.history().begun[op]));
+                }
+            }
+        }
+
+        /** A read of a value that is written only afterwards is shown with such a write. */
+        void takeLaterWriters() {
+            for (int op = 0; op < subject.size(); op++) {
+                for (int step = begin(op); step < end(op); step++) {
+                    if (source(step) == NONE && external.get(step)) {
+                        int write = ofOther(heads.get(contents.get(step)), op);
+                        sources.set(step, write == NO_STEP ? NONE : source(write));
                     }
                 }
             }
+        }
+
+        /** This write or the next in its list, whichever is not of the transaction. */
+        private int ofOther(int write, int op) {
+            return write != NO_STEP && source(write) == op ? next.get(write) : write;
+        }
+
+        private int completed(int write) {
+            return subject.history().completed[source(write)];
         }
 
         private static void extend(Ints steps, int index) {

@@ -7,6 +7,7 @@ import dev.minos.history.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** The statements of the monitor of multi-register. */
 final class TransactionStatements {
@@ -27,11 +28,21 @@ final class TransactionStatements {
         List<List<?>> rest = new ArrayList<>();
         for (List<?> step : all) {
             boolean external = "r".equals(step.get(0)) && writes(rest, step).isEmpty();
-            if (!external || c.omitted().stream().noneMatch(other -> leaves(other, step))) {
+            if (!external
+                    || c.omitted().stream().noneMatch(other -> leaves(other, step) && isInTime(other, o, step, c))) {
                 rest.add(step);
             }
         }
         return Definition.with(o, rest, o.outcome(), rest);
+    }
+
+    /** Whether the writer began before the reader completed, and no other write of the register lies between the two. */
+    private static boolean isInTime(Operation writer, Operation reader, List<?> read, Claim c) {
+        return writer.invoked() < reader.completed()
+                && Stream.concat(c.omitted().stream(), c.example.operations().stream())
+                        .filter(other -> other.outcome() == Outcome.OK && writer.outcome() == Outcome.OK)
+                        .filter(other -> writer.completed() < other.invoked() && other.completed() < reader.invoked())
+                        .allMatch(other -> writes(steps(other), read).isEmpty());
     }
 
     private static boolean leaves(Operation o, List<?> read) {

@@ -27,9 +27,9 @@ public final class Effort {
         this.deadlineNanos = deadlineNanos;
     }
 
-    /** An effort that ends only with the time of the budget, by {@link SearchBudget.Exceeded}. */
-    public Effort(SearchBudget shared) {
-        this(Long.MAX_VALUE, System.nanoTime() + Long.MAX_VALUE / 2);
+    /** The time is that of the budget, whose end raises {@link SearchBudget.Exceeded}. */
+    public Effort(long steps, SearchBudget shared) {
+        this(steps, System.nanoTime() + Long.MAX_VALUE / 2);
         this.shared = shared;
     }
 
