@@ -1,12 +1,15 @@
 package dev.minos.checker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
+import dev.minos.history.HistoryFormatException;
 import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.column.Origin;
 import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.history.internal.guess.GuessingReader;
 import java.io.IOException;
@@ -14,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +74,10 @@ final class DoubtsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             kv       | f,value,start,end;put,a,1,2;get,a,3,4;                                            | valid
+            kv       | f,value,start,end;put,"[""1"",2]",1,2;get,"[1,2]",3,4;                            | invalid
+            kv       | f,value,start,end;put,"[""1"",2]",1,2;get,"[""1"",2.0]",3,4;                      | valid
+            kv       | f,value,start,end;put,1,1,2;cas,"[""1"",[""2""]]",3,4;get,"[""2""]",5,6;          | valid
+            set      | f,value,start,end;add,1,1,2;add,"[""2""]",1,2;get,"[""1"",[""2""]]",3,4;          | valid
             kv       | f,value,start,end;put,a,1,2;                                                      | nothing-observed
             kv       | f,value,start,end;put,a,1,;get,,3,4;                                              | nothing-observed
             kv       | f,value,start,end;put,a,1,;put,b,3,;get,a,5,6;                                    | nothing-observed
@@ -150,6 +158,42 @@ final class DoubtsTest {
                     Linearizability.result(history, options.ignoring(doubt.kind()), keys -> {})
                             .validity());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0001", "1969", "2024", "2263"})
+    void theTimesOfEveryYearOrderEvents(String year, @TempDir Path directory) throws IOException {
+        String events = """
+                {"process":2,"type":"invoke","f":"write","value":"b","time":"Y-06-01T00:00:02.000000001Z"}
+                {"process":2,"type":"ok","f":"write","time":"Y-06-01T00:00:03Z"}
+                {"process":1,"type":"invoke","f":"write","value":"a","time":"Y-06-01T00:00:00Z"}
+                {"process":1,"type":"ok","f":"write","time":"Y-06-01T00:00:02Z"}
+                {"process":3,"type":"invoke","f":"read","time":"Y-06-01T00:00:04Z"}
+                {"process":3,"type":"ok","f":"read","value":"a","time":"Y-06-01T00:00:05Z"}
+                """.replace("Y", year);
+        Path file = Files.writeString(directory.resolve("history"), events);
+        assertEquals(Validity.INVALID, check(file, "order=time").validity());
+        assertTrue(String.valueOf(check(file).reason()).contains("--field order=time"));
+
+        Files.writeString(file, events.replace(year + "-06-01T00:00:05Z", "00:00:05"));
+        String refusal = assertThrows(HistoryFormatException.class, () -> check(file, "order=time"))
+                .getMessage();
+        assertTrue(String.valueOf(refusal).matches(".*:6: .*times of one form.*"), refusal);
+    }
+
+    @Test
+    void balancesAreNoFields(@TempDir Path directory) throws IOException {
+        StringBuilder rows = new StringBuilder();
+        for (int i = 1; i <= 12; i++) {
+            rows.append("""
+                    {"f":"transfer","value":{"from":0,"to":1,"amount":1},"start":%d1,"end":%<d2}
+                    {"f":"read","output":{"0":%d,"1":%d},"start":%1$d3,"end":%1$d4}
+                    """.formatted(i, 100 - i, i));
+        }
+        Path file = Files.writeString(directory.resolve("history"), rows);
+        List<Origin.Reading> readings =
+                Objects.requireNonNull(Histories.read(file).origin().file()).readings(false);
+        assertEquals(List.of(), readings);
     }
 
     @Test

@@ -62,7 +62,7 @@ public final class HistoryDraft {
 
     private @Nullable BadInput misfit;
     private long line;
-    private final double[] latestTimes = new double[2];
+    private final double[] latestTimes = {Double.NEGATIVE_INFINITY, Double.NEGATIVE_INFINITY};
     private long nextNanos = -1;
     private long nextVersion = -1;
     private @Nullable String nextMode;
@@ -78,9 +78,9 @@ public final class HistoryDraft {
         columns.hasLines = true;
     }
 
-    /** Takes the time, in any unit, of an invocation (kind 0) or a completion (kind 1); a negative one is unknown. */
+    /** Takes the time, in any unit, of an invocation (kind 0) or a completion (kind 1); NaN if it is unknown. */
     public void clock(int kind, double time) {
-        if (time < latestTimes[1 - kind] && time >= 0 && columns.firstLineOutOfOrder == 0) {
+        if (time < latestTimes[1 - kind] && columns.firstLineOutOfOrder == 0) {
             columns.firstLineOutOfOrder = line;
         }
         if (time > latestTimes[kind]) {

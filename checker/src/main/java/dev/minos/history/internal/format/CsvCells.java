@@ -63,14 +63,24 @@ final class CsvCells {
         }
     }
 
-    /** A cas of {@code ["1","2"]} must match a write of {@code 1}, since a cell cannot say that it is text. */
     private static @Nullable Object typed(@Nullable Object json) {
         if (json instanceof List<?> list) {
-            List<@Nullable Object> elements = new ArrayList<>();
-            list.forEach(element -> elements.add(typed(element)));
-            return Collections.unmodifiableList(elements);
+            return list.stream().map(CsvCells::typed).toList();
         }
-        return json instanceof String || json instanceof Double ? scalar(json.toString()) : json;
+        return json instanceof Double ? scalar(json.toString()) : json;
+    }
+
+    /**
+     * Reads the texts in so many levels of arrays as if they were cells. A cas of {@code ["1","2"]} must match a write of
+     * {@code 1}, since a cell cannot say that it is text.
+     */
+    static @Nullable Object asCells(@Nullable Object value, int levels) {
+        if (levels == 0 || !(value instanceof List<?> list)) {
+            return value;
+        }
+        return list.stream()
+                .map(element -> element instanceof String text ? scalar(text) : asCells(element, levels - 1))
+                .toList();
     }
 
     /** The elements of a list that is not JSON: {@code [1 2]}, {@code ('a', 'b')}, {@code 1->2}. */

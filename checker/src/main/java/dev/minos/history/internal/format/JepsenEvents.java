@@ -205,32 +205,39 @@ public final class JepsenEvents {
         return to;
     }
 
+    /** The time of an event. Without a unit, a whole number is in nanoseconds, and a fraction gives -1 (unknown). */
     private long nanos(Raw raw) {
-        return nanos(raw.time, timeUnit, isoTimes, isJson ? "a whole number as \"time\"" : "a number as :time");
+        if (timeUnit != null && raw.time instanceof Number number && Double.isFinite(number.doubleValue())) {
+            return Timeline.nanos(new BigDecimal(number.toString()), timeUnit.toNanos(1));
+        }
+        if (raw.time == null || raw.time instanceof Number) {
+            return raw.time instanceof Long nanos ? nanos : -1;
+        }
+        return isoTime(raw.time).nanos();
     }
 
-    /** The time of an event. Without a unit, a whole number is in nanoseconds, and a fraction gives -1 (unknown). */
-    static long nanos(@Nullable Object time, @Nullable TimeUnit unit, IsoTime.Parser isoTimes, String expected) {
-        if (unit != null && time instanceof Number number && Double.isFinite(number.doubleValue())) {
-            return Timeline.nanos(new BigDecimal(number.toString()), unit.toNanos(1));
-        }
-        if (time == null || time instanceof Number) {
-            return time instanceof Long nanos ? nanos : -1;
-        }
+    private IsoTime isoTime(Object time) {
+        return isoTime(time, isoTimes, isJson ? "a whole number as \"time\"" : "a number as :time");
+    }
+
+    static IsoTime isoTime(Object time, IsoTime.Parser isoTimes, String expected) {
         String text = name(time);
         IsoTime parsed = isoTimes.parse(text.startsWith("#inst \"") ? text.substring(7, text.length() - 1) : text);
         if (parsed == null) {
             throw new IllegalArgumentException(
                     "expected " + expected + " (nanoseconds) or an ISO 8601 time, not " + brief(time));
         }
-        return parsed.nanos();
+        return parsed;
     }
 
-    /** The time of an event in its own unit; -1 if it has none. */
+    /** The time of an event in its own unit; NaN if it has none, for which the number -1 stands too. */
     private double clock(@Nullable Object time) {
-        return time instanceof Number number
-                ? number.doubleValue()
-                : (double) nanos(time, null, isoTimes, "a number as :time");
+        if (time instanceof Number number) {
+            return number.doubleValue() == -1 ? Double.NaN : number.doubleValue();
+        }
+        return time == null
+                ? Double.NaN
+                : isoTime(time).seconds().movePointRight(9).doubleValue();
     }
 
     public static boolean isType(String name) {
@@ -283,7 +290,7 @@ public final class JepsenEvents {
             invoke(process.intValue(), f, raw);
         }
         to.columns.hasIgnoredFields |= raw.hasIgnoredFields || (raw.expected != null && !mapping.has("expected"));
-        to.clock(invokes ? 0 : 1, abbreviated == null ? clock(raw.time) : -1);
+        to.clock(invokes ? 0 : 1, clock(abbreviated == null ? raw.time : null));
         if (raw.isFinal) {
             to.markFinal(process.intValue());
         }

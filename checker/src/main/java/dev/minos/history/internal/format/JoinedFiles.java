@@ -47,7 +47,6 @@ final class JoinedFiles {
     private final Sources sources = new Sources(new TreeMap<>(), new HashSet<>(), new ArrayList<>());
     private final Set<String> notes = new LinkedHashSet<>();
     private final Set<Long> processes = new HashSet<>();
-    private @Nullable Boolean hasNumbersAsTimes;
     private @Nullable Table table;
     private @Nullable Boolean ofRows;
     private long lines;
@@ -225,12 +224,6 @@ final class JoinedFiles {
         }
 
         private void add(Raw event) {
-            // The unit and the origin of a number are unknown, so it cannot be compared with a date.
-            if (event.time != null && hasNumbersAsTimes == null) {
-                hasNumbersAsTimes = event.time instanceof Number;
-            } else if (event.time != null && !Objects.equals(hasNumbersAsTimes, event.time instanceof Number)) {
-                throw new BadInput(event.line - before, "--join needs times of one form: all numbers, or all ISO 8601");
-            }
             index = Math.max(index + 1, (int) event.line);
             event.index = index;
             if (Objects.requireNonNullElse(event.process, 0L) instanceof Long process) {

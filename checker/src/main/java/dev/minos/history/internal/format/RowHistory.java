@@ -64,6 +64,7 @@ public final class RowHistory {
     private final boolean hasAppends;
 
     private final boolean hasBrackets;
+    private final boolean hasInsertions;
     /** Whether an output {@code [key x]} means x. It need not if such a list was written, or if collections are read bare. */
     private final boolean outputsRepeatKeys;
 
@@ -91,6 +92,7 @@ public final class RowHistory {
         rows = table.rows();
         hasAppends = isCsv && keys != ReadOptions.Keys.INDEPENDENT && table.hasAppends();
         hasBrackets = hasAppends && rows.stream().anyMatch(RowHistory::addsBracket);
+        hasInsertions = isCsv && rows.stream().anyMatch(row -> INSERTIONS.contains(row.word(Column.F)));
         timeline = new Timeline(table, reading.timeUnit());
         processes = new ProcessNumbers(rows);
         rowPerLine = table.hasRowPerLine();
@@ -396,6 +398,22 @@ public final class RowHistory {
     }
 
     private @Nullable Object cell(Row row, Column column) {
+        Object cell = isCsv ? csvCell(row, column) : row.get(column);
+        return isCsv && cell instanceof List<?> ? CsvCells.asCells(cell, levelsOfCells(row, column)) : cell;
+    }
+
+    /** How many levels of an array hold values that other rows may have as whole cells. */
+    private int levelsOfCells(Row row, Column column) {
+        String f = f(row);
+        if (keys == ReadOptions.Keys.INDEPENDENT || !Functions.KNOWN.contains(f)) {
+            return Integer.MAX_VALUE;
+        }
+        boolean isPair = f.equals(Operation.CAS) && !row.header().has(Column.EXPECTED);
+        boolean isCollection = f.equals("drain") || (f.equals(Operation.READ) && hasInsertions);
+        return (isPair || isCollection) && (column == Column.VALUE || column == output) ? 1 : 0;
+    }
+
+    private @Nullable Object csvCell(Row row, Column column) {
         if (hasAppends && (column == Column.VALUE || column == Column.EXPECTED || column == output)) {
             // Only a read returns appended text, such as TR and UE. For other functions, that is a boolean.
             if (column == output && !name(row).isQuery && CsvCells.value(row, column) instanceof Boolean answer) {
@@ -403,6 +421,6 @@ public final class RowHistory {
             }
             return CsvCells.spelled(row, column, hasBrackets);
         }
-        return isCsv ? CsvCells.value(row, column) : row.get(column);
+        return CsvCells.value(row, column);
     }
 }

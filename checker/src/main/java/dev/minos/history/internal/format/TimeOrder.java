@@ -14,6 +14,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Sorts events by their times, and leaves the order of equal ones to {@link EqualTimes}. One thread, one file. */
 final class TimeOrder {
@@ -21,6 +22,7 @@ final class TimeOrder {
     private final ExactTimes times = new ExactTimes(16);
     private final BitSet completions = new BitSet();
     private final IsoTime.Parser isoTimes = new IsoTime.Parser();
+    private @Nullable Object form;
 
     void add(Raw raw) {
         boolean followsLatest = raw.time == null && FieldRule.text(raw.process).equals("nemesis");
@@ -28,15 +30,32 @@ final class TimeOrder {
             times.add(size() == 0 ? BigDecimal.ZERO : times.get(size() - 1));
         } else if (raw.time == null) {
             throw new IllegalArgumentException("the event has no time, so it cannot be ordered");
-        } else if (raw.time instanceof Number number && !(number instanceof Long)) {
-            times.add(new BigDecimal(number.toString()));
+        } else if (raw.time instanceof Number number) {
+            requireForm("a number");
+            if (number instanceof Long whole) {
+                times.add(whole);
+            } else {
+                times.add(new BigDecimal(number.toString()));
+            }
         } else {
-            times.add(JepsenEvents.nanos(raw.time, null, isoTimes, "a number"));
+            IsoTime time = JepsenEvents.isoTime(raw.time, isoTimes, "a number");
+            requireForm(time.kind());
+            times.add(time.seconds());
         }
         if (followsLatest || !JepsenEvents.name(raw.type).equalsIgnoreCase("invoke")) {
             completions.set(size());
         }
         events.add(raw);
+    }
+
+    /** The unit and the origin of a number are unknown, and so is the zone of a local time. */
+    private void requireForm(Object own) {
+        form = form == null ? own : form;
+        if (!form.equals(own)) {
+            throw new IllegalArgumentException(
+                    "events can be ordered only by times of one form: all numbers, or all ISO"
+                            + " 8601 with the same parts (date, offset)");
+        }
     }
 
     int size() {

@@ -81,12 +81,17 @@ final class FieldSample implements ObjLongConsumer<Fields> {
                         .orElseGet(() -> record.values().stream().noneMatch(Functions::isKnown));
     }
 
-    /** A map under the name of a value or an error is data, unless it has fields of an operation. */
+    /** A key or an error is data. So are a value and an output of several numbers, unless they have fields of an operation. */
     private static boolean isStruct(String path, Object content) {
-        return content instanceof Map<?, ?> map
-                && map.size() <= MOST_FIELDS
-                && !path.matches("(?i)(.*\\.)?(key|err|error|exception)")
-                && (!path.equals("value")
-                        || map.keySet().stream().anyMatch(name -> Header.columnOf(FieldRule.text(name)) != null));
+        if (!(content instanceof Map<?, ?> map)
+                || map.size() > MOST_FIELDS
+                || path.matches("(?i)(.*\\.)?(key|err|error|exception)")) {
+            return false;
+        }
+        boolean mayBeData = path.equals("value")
+                || (path.matches("output|result")
+                        && map.size() > 1
+                        && map.values().stream().allMatch(part -> part == null || part instanceof Number));
+        return !mayBeData || map.keySet().stream().anyMatch(name -> Header.columnOf(FieldRule.text(name)) != null);
     }
 }
