@@ -7,6 +7,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +21,7 @@ final class ClustersTest {
         assertTrue(String.valueOf(doubtOnHosts("etcd")).contains("without --hosts"));
     }
 
-    private String doubtOnHosts(String system) throws Exception {
+    private @Nullable String doubtOnHosts(String system) throws Exception {
         Path empty = Files.writeString(directory.resolve("empty"), "");
         Path hosts = Files.writeString(directory.resolve("hosts.yaml"), """
                 {user: root, key: '%s', known-hosts: '%s', directory: /srv, hosts: [{address: 127.0.0.2}]}
