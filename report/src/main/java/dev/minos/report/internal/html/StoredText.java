@@ -25,7 +25,8 @@ public final class StoredText {
 
     /** A key or value. Spaces that a browser would drop or merge become ␣. */
     public static String label(String text, int limit) {
-        return legible(HIDDEN_SPACE.matcher(Formats.visible(text, limit)).replaceAll("␣"), IN_LABEL);
+        String visible = Formats.visible(text, limit);
+        return legible(visible.contains(" ") ? HIDDEN_SPACE.matcher(visible).replaceAll("␣") : visible, IN_LABEL);
     }
 
     /**
@@ -38,6 +39,10 @@ public final class StoredText {
     }
 
     private static String legible(String text, Pattern isolated) {
+        // The patterns are slow, and a long history has millions of plain numbers.
+        if (text.chars().allMatch(c -> c < 0x80)) {
+            return text;
+        }
         String shown = CHARACTER.matcher(text).replaceAll(found -> Matcher.quoteReplacement(distinct(found.group())));
         return isolated.matcher(shown).replaceAll("\u2067$0\u2069");
     }
