@@ -26,6 +26,7 @@ import dev.minos.checker.internal.order.EarlierReads;
 import dev.minos.history.History;
 import dev.minos.history.internal.column.Partition;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -136,11 +137,20 @@ public final class RegisterCheck implements PartCheck.Decider {
                         && !second.smallest().isUnfinished())
                 .map(Proof::counterexample)
                 .filter(second -> MostTelling.weight(second) > MostTelling.weight(first))
+                .filter(second -> needsItsCulprit(second, normalForm, decider))
                 .orElse(first);
         if (boundNanos != NO_BOUND) {
             counterexample = ReadAge.addedTo(counterexample, boundNanos);
         }
         return result(part, Decision.VIOLATED, normalForm, noted(decided, proof.recheck()), clock, counterexample);
+    }
+
+    /** The writes that a stale read needs may contain an earlier violation, which would then be the one that is proved. */
+    private boolean needsItsCulprit(Counterexample example, KeyHistory whole, KeyDecider decider) {
+        Set<Integer> others = new HashSet<>(example.indexes());
+        others.remove(example.culprit().index());
+        SubHistory rest = SubHistory.only(whole, op -> others.contains(history.index(whole.source[op])));
+        return decider.ofProof().apply(rest.narrowed().whole()).is(Finding.Answer.YES);
     }
 
     /** It has no counterexample if the second check contradicts it. */

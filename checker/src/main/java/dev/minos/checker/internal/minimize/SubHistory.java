@@ -6,6 +6,8 @@ import static dev.minos.checker.internal.normal.KeyHistory.NEVER;
 import dev.minos.checker.internal.normal.KeyHistory;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * A part of a history: each operation is kept, weakened to one that may or may not have happened, or dropped. Building
@@ -37,6 +39,13 @@ public final class SubHistory {
             fate[op] = whole.required(op) ? KEPT : WEAKENED;
         }
         return new SubHistory(whole, fate, pinned);
+    }
+
+    /** These operations as they were recorded, and no others. */
+    public static SubHistory only(KeyHistory whole, IntPredicate isPresent) {
+        SubHistory part = all(whole);
+        IntStream.range(0, whole.size).filter(isPresent.negate()).forEach(part::drop);
+        return part;
     }
 
     /** Time ended before it was as small as can be. */

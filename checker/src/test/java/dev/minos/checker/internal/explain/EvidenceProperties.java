@@ -119,6 +119,11 @@ final class EvidenceProperties {
     }
 
     @Example
+    void theStalestReadIsNotBlamedForAnEarlierViolation() {
+        everyStatementIsTrueWhenValuesRepeat(58_590);
+    }
+
+    @Example
     void aReadFromTheFutureIsShownWithoutWhatOnlyItsWriteNeeds() {
         everyStatementIsTrueWhenValuesRepeat(-3255960212053662798L);
     }

@@ -106,8 +106,10 @@ public final class RepeatedElementsProperties {
                 ORACLE.counts::toString);
     }
 
-    @Property(tries = 1, seed = "139", shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
-    void longHistoriesAreDecidedAndHaveSmallCounterexamples(@ForAll long seed) {
+    /** With some other seeds, a lost response explains the bug, and the history is linearizable. */
+    @Example
+    void longHistoriesAreDecidedAndHaveSmallCounterexamples() {
+        long seed = 139;
         for (int values : List.of(2, 20, 200)) {
             Verdict valid = check(new Random(seed), values, Bug.NONE);
             assertEquals("linearizable by monitor", valid.word() + " by " + valid.engines());
