@@ -95,7 +95,7 @@ export class Edit {
     else if (base?.digest && base.version === latest.version) this.base = null;
   }
 
-  /** Reads wait for the outcome of a write, since they cannot tell that write from somebody else's. */
+  /** Reads wait for the outcome of a write, since they cannot tell that write from another client's. */
   async read() {
     const { key, write } = this;
     if (!key || this.#reading || this.isPending) return;
