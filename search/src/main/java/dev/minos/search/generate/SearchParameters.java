@@ -30,7 +30,7 @@ public interface SearchParameters {
 
         double WALK = 1.2;
         /** Such a store gets no chains, and the other strategies mostly wait for its restarts. */
-        double WALK_OF_HEAVY_STORE = 4;
+        double WALK_OF_HEAVY_STORE = 8;
 
         double WALK_WITHOUT_ELECTIONS = 0.3;
 
