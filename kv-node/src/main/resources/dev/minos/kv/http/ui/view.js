@@ -58,7 +58,7 @@ function renderEntry(edit) {
 
 function conflict({ base, latest, box, file }) {
   if (!latest) return "The key was deleted during your edit." + (base.lease || base.expires ? " Overwriting creates it without a lease or expiry." : "");
-  if (!base && box.bytes === file) return `The file's name does not show that it was edited from the stored version ${latest.version}. Overwriting may undo somebody's change.`;
+  if (!base && box.bytes === file) return `The file's name does not show that it was edited from the stored version ${latest.version}. Overwriting may undo another person's change.`;
   return base ? `The key changed during your edit, from version ${base.version} to ${latest.version}.` : `The key already exists, as version ${latest.version}.`;
 }
 
