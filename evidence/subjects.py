@@ -61,7 +61,7 @@ def _subjects(bugs: list[Record]) -> Iterator[tuple[Subject, list[str]]]:
             name, scenario, _, _, area = line.split("\t")
             aside = row % 3 == 0
             yield (Subject(name, store=store, scenario=scenario, tags=(store, "set-aside" if aside else "tuned", area)),
-                   ["BENCHMARK", "SCENARIOS", *(["NEMESIS"] if aside else []), "CONTROLS"])
+                   ["BENCHMARK", "SCENARIOS", "NEMESIS", "CONTROLS"])
     for bug in bugs:
         yield Subject(bug["name"], bug["system"]), ["PLANTED", "BASELINE"] if bug["baseline"] else ["PLANTED"]
     yield Subject("old etcd", "etcd"), ["REAL"]
