@@ -1,5 +1,6 @@
 package dev.minos.search.replication;
 
+import dev.minos.fault.Need;
 import dev.minos.fault.internal.language.Trigger.Event;
 import dev.minos.search.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.search.generate.ClusterSettings.Snapshots;
@@ -23,6 +24,8 @@ public final class Walk implements Strategy {
     private static final int MOST_STEPS = 12;
 
     private int walks;
+    private int walksOfFive;
+    private int walksWithSnapshots;
 
     /** Returns whether the cluster can do without a minority at any time. */
     static boolean sparesNodes(DrawContext context) {
@@ -68,20 +71,30 @@ public final class Walk implements Strategy {
         return followsLeader(context);
     }
 
-    /** Snapshots test their transfer, but also repair replicas. Disks and clocks that can fail slow a heavy store down. */
+    /**
+     * A third of the walks have five nodes. Half have frequent snapshots, which test their transfer but also repair replicas.
+     * Disks that can fail slow a heavy store down, so it gets them only where a received snapshot can be lost.
+     */
     @Override
     public ClusterRequirements requirements(DrawContext usual) {
-        return followsLeader(usual)
-                ? new ClusterRequirements(
-                        walks % 3 == 2 ? 5 : 3,
-                        usual.profile().isHeavy() ? Set.of() : null,
-                        walks % 2 == 0 ? Snapshots.FREQUENT : Snapshots.AS_SHIPPED)
-                : ClusterRequirements.ANY;
+        if (!followsLeader(usual)) {
+            return ClusterRequirements.ANY;
+        }
+        int nodes = 3 * walksOfFive < walks && usual.repertoire().sizes().contains(5) ? 5 : 3;
+        boolean hasSnapshots =
+                2 * walksWithSnapshots <= walks && usual.repertoire().options().contains("snapshot-every");
+        Set<Need> ofHeavyStore = hasSnapshots && nodes == 3 ? Set.of(Need.DISK) : Set.of();
+        return new ClusterRequirements(
+                nodes,
+                usual.profile().isHeavy() ? ofHeavyStore : null,
+                hasSnapshots ? Snapshots.FREQUENT : Snapshots.AS_SHIPPED);
     }
 
     @Override
     public Draft draw(DrawContext context) {
         walks++;
+        walksOfFive += context.size() >= 5 ? 1 : 0;
+        walksWithSnapshots += context.cluster().snapshotsOften() ? 1 : 0;
         boolean isLong = sparesNodes(context) && !awaitsFirstElection(context);
         long fitting = Math.max(USUAL_MILLIS, context.profile().faultTime()) / context.failover();
         return draw(context, (int) Math.max(LEAST_STEPS, Math.min(isLong ? MOST_STEPS : 0, fitting)));

@@ -48,7 +48,10 @@ final class WalkFaults {
         choices = context.choices();
         List<FaultTemplate> possible = context.anytimeFaults(fault -> WAYS.contains(fault.kind())
                 && Set.of(Shape.NODE, Shape.FROM_NODE, Shape.TO_NODE).contains(fault.shape()));
-        List<FaultKind> kinds = WAYS.stream().filter(kind -> uses(kind.verb())).toList();
+        // A leader that is cut off with a follower is what only a larger cluster can show.
+        List<FaultKind> kinds = WAYS.stream()
+                .filter(kind -> (kind == FaultKind.ISOLATE && context.size() >= 5) || uses(kind.verb()))
+                .toList();
         ways = Choices.preferring(
                 Choices.preferring(possible, way -> kinds.contains(way.kind())),
                 way -> !Walk.awaitsFirstElection(context) || way.removesOne());
@@ -117,13 +120,12 @@ final class WalkFaults {
                 way -> way.weight() * (way.effect().restarts() ? ofRestarts : 1));
     }
 
-    /** Nodes that are cut off may keep their links to each other. */
+    /** Nodes that are cut off keep their links to each other, so a follower can get entries that no majority has. */
     Fault removal(FaultTemplate way, List<String> nodes) {
         String target = String.join(",", nodes);
         boolean staysTogether = way.kind() == FaultKind.ISOLATE
                 && nodes.size() > 1
-                && !context.faults(FaultKind.PARTITION).isEmpty()
-                && choices.chance(0.5);
+                && !context.faults(FaultKind.PARTITION).isEmpty();
         return staysTogether ? Fault.parse("partition " + target) : context.aim(way, target);
     }
 
@@ -155,27 +157,27 @@ final class WalkFaults {
         return List.copyOf(lastingLinks.values());
     }
 
+    /** Returns the held and the narrow link of a member that joins, which leave time to strike while it does. */
+    List<Fault> linksOf(String member) {
+        return links.stream().map(link -> context.aim(link, member)).toList();
+    }
+
     /** Draws a fault that removes a member or damages its files. Two of those could destroy the quorum for good. */
-    Optional<Fault> atMember(String node) {
-        return draw(members, node);
+    Fault atMember(String member) {
+        return context.aim(choices.fault("fault", members, any -> 1), member);
     }
 
     /** @param isLast whether no step follows. After an I/O error, a store may refuse all work until it is restarted */
     Optional<Fault> other(String node, boolean isLast) {
         Predicate<FaultTemplate> isError = fault -> fault.kind().impact() == Impact.MAY_END;
-        return draw(
-                isLast
-                        ? Choices.preferring(others, isError)
-                        : others.stream().filter(isError.negate()).toList(),
-                node);
-    }
-
-    /** The second node of a fault is named by its initial role, so the first must be too. */
-    private Optional<Fault> draw(List<FaultTemplate> faults, String node) {
+        List<FaultTemplate> faults = isLast
+                ? Choices.preferring(others, isError)
+                : others.stream().filter(isError.negate()).toList();
         if (faults.isEmpty()) {
             return Optional.empty();
         }
         FaultTemplate fault = choices.fault("fault", faults, any -> 1);
+        // The second node of a fault is named by its initial role, so the first must be too.
         boolean isElsewhere = fault.namesTwo() || choices.chance(0.5);
         return Optional.of(context.aim(fault, isElsewhere ? choices.any(context.nodes()) : node));
     }

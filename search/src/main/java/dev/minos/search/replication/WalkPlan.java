@@ -17,11 +17,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Draws the steps of one {@link Walk}. Each takes a random minority away, and gives the previous one back at the same moment.
  * It ends after some acknowledged writes, at an election, or at a random time. A cluster that can spare no node heals
- * between the steps instead. Times are in milliseconds. It is used once, by one thread.
+ * between the steps instead, and so does one whose members change. Times are in milliseconds. It is used once, by one thread.
  */
 final class WalkPlan {
     /** The responses that were on their way when a fault struck have arrived after this time, and the links' delay. */
@@ -30,6 +31,7 @@ final class WalkPlan {
     private static final long MOST_WRITING = 1_000;
 
     private static final int FEW_WRITES = 10;
+    private static final int STEPS_DURING_A_JOIN = 2;
     /** The part of the steps that an option such as haste changes. */
     private static final double NOW_AND_THEN = 0.3;
 
@@ -51,10 +53,13 @@ final class WalkPlan {
     /** Whether the previous step has left a node that must start. */
     private boolean wasDown;
 
+    /** Whether the next step strikes while a node returns. That node then stands in for the leader. */
+    private boolean isAmidReturn;
+
     /** What the store must do under the faults of a step. */
     private enum Service {
         OWED,
-        /** A held link, for example, or a member that has not joined again may leave no majority. */
+        /** A held link, for example, may leave no majority, and a change of the members gives the store more time. */
         POSSIBLE,
         IMPOSSIBLE
     }
@@ -86,17 +91,20 @@ final class WalkPlan {
     }
 
     List<Plan.Step> draw(int count) {
-        // The steps after a change of the members strike while it goes on.
-        int change = choices.any(IntStream.range(0, (count + 1) / 2).boxed().toList());
+        int change = faults.changesMembers() ? Math.max(0, count - 1 - STEPS_DURING_A_JOIN) : count;
         When start = followsLeader ? When.then(0).on(Event.WRITE, 0, patience) : When.then(0);
         for (int number = 0; number < count; number++) {
+            if (number == change) {
+                start = changeMembers(start);
+                continue;
+            }
             boolean isLast = number == count - 1;
-            Step step = step(number == change, isLast);
+            Step step = step(number > change, isLast);
             if (step.together.isEmpty() && step.later.isEmpty()) {
                 continue;
             }
-            if (!Walk.sparesNodes(context)) {
-                add(start, step, choices.between(context.failover() / 8.0, 2.0 * context.failover()), 0);
+            if (!Walk.sparesNodes(context) || number > change) {
+                add(start, step, briefly(), 0);
                 start = context.afterWrites(0, context.profile().margin());
             } else if (isLast) {
                 // What the walk has left behind is only tested once a leader has built on it.
@@ -115,34 +123,65 @@ final class WalkPlan {
         return steps;
     }
 
-    private Step step(boolean changesMembers, boolean isLast) {
+    private long briefly() {
+        return choices.between(context.failover() / 8.0, 2.0 * context.failover());
+    }
+
+    /**
+     * A member is replaced while it is away, or while another node is. Returns the start of the next step, which strikes
+     * while the member joins again.
+     */
+    private When changeMembers(When start) {
+        String member = choices.any(context.nodes());
+        List<String> away = choices.chance(0.5) ? List.of(member) : minority(spare, choices.chance(0.5));
+        long hold = election + briefly();
+        long joining = hold + context.profile().restart() + 2 * context.failover();
+        When when = start;
+        if (faults.takesNodesAway()) {
+            steps.add(when.inject(faults.removal(faults.way(any -> true), away), hold));
+            when = When.with(0);
+        }
+        for (Fault link : Stream.concat(faults.linksOf(member).stream(), faults.slowLinks().stream())
+                .toList()) {
+            steps.add(when.inject(link, 2 * joining));
+            when = When.with(0);
+        }
+        steps.add((when.equals(start) ? start : When.with(1)).inject(faults.atMember(member), hold));
+        wasDown = true;
+        return amidReturn(When.with(0), hold + 2 * context.failover());
+    }
+
+    /** @param isJoining whether a member joins, so that the links have their faults already */
+    private Step step(boolean isJoining, boolean isLast) {
         boolean takesLeader = Walk.awaitsFirstElection(context) || choices.chance(0.5);
+        // A node that is only cut off again while it returns goes on where it was.
+        boolean prefersCrash = isAmidReturn && takesLeader;
+        isAmidReturn = false;
         int count = losesMajority && !isLast && choices.chance(NOW_AND_THEN / 2)
                 ? spare + 1
                 : spare > 1 && choices.chance(NOW_AND_THEN) ? spare - 1 : spare;
         List<String> away = minority(count, takesLeader);
-        Optional<Fault> further = changesMembers
-                ? faults.atMember(away.get(0))
-                : !faults.takesNodesAway() || choices.chance(NOW_AND_THEN)
-                        ? faults.other(away.get(0), isLast)
-                        : Optional.empty();
+        Optional<Fault> further = !faults.takesNodesAway() || choices.chance(NOW_AND_THEN)
+                ? faults.other(away.get(0), isLast)
+                : Optional.empty();
         List<Fault> together = new ArrayList<>();
         List<Fault> later = new ArrayList<>(further.stream().toList());
         boolean isOwed = false;
         if (!services.isEmpty() && choices.chance(NOW_AND_THEN)) {
             together.add(faults.atServices(services, away.get(0)));
-        } else if (!changesMembers && further.filter(WalkFaults::removesNodes).isPresent()) {
+        } else if (further.filter(WalkFaults::removesNodes).isPresent()) {
             // Beside a minority, it would seldom leave a majority.
             together.add(later.remove(0));
         } else if (faults.takesNodesAway()) {
             // A leader that only hears nothing may go on sending heartbeats.
-            FaultTemplate way = faults.way(one -> !isLast || one.shape() != Shape.TO_NODE);
+            FaultTemplate way =
+                    faults.way(one -> prefersCrash ? one.effect().restarts() : !isLast || one.shape() != Shape.TO_NODE);
             together.add(faults.removal(way, away));
             isOwed = way.shape() != Shape.TO_NODE;
         }
-        List<Fault> links = isLast ? List.of() : faults.nextLinks();
+        List<Fault> links = isLast || isJoining ? List.of() : faults.nextLinks();
         together.addAll(links);
-        faults.slowLinks().ifPresent(together::add);
+        faults.slowLinks().filter(any -> !isJoining).ifPresent(together::add);
         Service service = count > spare
                 ? Service.IMPOSSIBLE
                 : isOwed && links.isEmpty() && later.isEmpty() && !faults.changesMembers()
@@ -178,7 +217,7 @@ final class WalkPlan {
         if (step.service == Service.IMPOSSIBLE) {
             return When.instead(soon);
         } else if (isHasty && choices.chance(NOW_AND_THEN)) {
-            return choices.chance(0.5) ? When.instead(soon) : amidReturn(soon);
+            return choices.chance(0.5) ? When.instead(soon) : amidReturn(When.instead(0), soon);
         }
         if (!followsLeader) {
             // Writes may go on at the old leader, or in other shards.
@@ -198,14 +237,19 @@ final class WalkPlan {
                 : drained.onOrAnyway(Event.WRITE, writing, patience(step));
     }
 
-    /** The step ends while a node of the previous one returns. The next takes that node in place of the leader. */
-    private When amidReturn(long latest) {
+    /** Returns a start while a node that was away starts, catches up, or receives a snapshot. */
+    private When amidReturn(When from, long latest) {
+        isAmidReturn = true;
         List<Event> events = new ArrayList<>(List.of(Event.CATCH_UP));
-        events.addAll(faults.restartsNodes() ? List.of(Event.RESTART) : List.of());
+        events.addAll(wasDown ? List.of(Event.RESTART) : List.of());
         events.addAll(context.cluster().snapshotsOften() ? List.of(Event.SNAPSHOT) : List.of());
         Event event =
                 choices.any(Choices.preferring(events, context.repertoire().events()::contains));
-        return When.instead(0).onOrAnyway(event, choices.between(1, election / 2.0), latest);
+        long restart = wasDown ? context.profile().restart() : 0;
+        // A process that has only just been started has not touched its files yet.
+        return event == Event.RESTART
+                ? from.onOrAnyway(event, restart / 2 + choices.between(1 + restart / 4.0, 1 + 1.5 * restart), latest)
+                : from.onOrAnyway(event, choices.between(1, election / 2.0), latest + restart);
     }
 
     /** A store that may have no majority gets only the time that it would need with one. */

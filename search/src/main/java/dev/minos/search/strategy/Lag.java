@@ -21,7 +21,7 @@ import java.util.Set;
 
 /**
  * A follower falls behind until it needs a snapshot, which it gets over a slow link while clients go on using it. Once that
- * has worked, it also crashes while it installs one, in turns with watchers if the store has watches.
+ * has worked, it also loses power or is killed while it installs one, in turns with watchers if the store has watches.
  */
 public final class Lag implements Strategy {
     /** The writes that it misses: more than the frequent snapshot intervals, with several in a log entry. */
@@ -104,11 +104,13 @@ public final class Lag implements Strategy {
         if (isCrash) {
             // Slow fsyncs stretch the moments in which only some of its files are new.
             long patience = longest + 2 * context.failover() + 15_000;
+            boolean losesPower =
+                    crashes % 2 == 0 && !context.faults(FaultKind.UNSYNC_DROP).isEmpty();
             long after = (crashes++ % FSYNCS) * FSYNC_MILLIS + context.choices().between(10, FSYNC_MILLIS - 10);
             steps.add(When.with(0)
                     .inject(Fault.parse("slow-fsync " + node + " " + FSYNC_MILLIS + "ms"), patience + after));
             When installing = When.instead(0).on(Event.SNAPSHOT, "received", after, patience);
-            steps.add(installing.inject(Fault.parse("kill it"), 100));
+            steps.add(installing.inject(Fault.parse(losesPower ? "unsync-drop it" : "kill it"), 100));
             return new Draft(TrafficProfile.FILLING, steps);
         }
         if (!context.faults(FaultKind.THROTTLE).isEmpty()) {

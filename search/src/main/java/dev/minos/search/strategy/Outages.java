@@ -61,7 +61,7 @@ public final class Outages implements Strategy {
         return context.crashes().isEmpty() ? 0 : share * context.profile().crashYield();
     }
 
-    /** The walk of a heavy store asks for disks that cannot fail, so one that has such disks loses power before it is replaced. */
+    /** Few clusters of a heavy store have disks that can fail, so one that has such disks loses power before it is replaced. */
     @Override
     public boolean isUrgent(DrawContext context, int episodesOfCluster) {
         return episodesOfCluster > 0 && !firstPowerFailure(context).isEmpty();

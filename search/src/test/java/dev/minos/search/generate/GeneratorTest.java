@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Trigger;
@@ -16,12 +17,14 @@ import dev.minos.search.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.search.replication.Walk;
 import dev.minos.search.strategy.Chains;
 import dev.minos.search.strategy.ShortChain;
+import dev.minos.search.strategy.SingleFaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
@@ -192,9 +195,15 @@ final class GeneratorTest {
             assertTrue(!drawn.contains("wipe") || losses == 1, drawn::toString);
         }
 
+        // A walk draws the rarest faults only with some seeds, so a search also has single faults.
+        SingleFaults singles = new SingleFaults();
+        ClusterSettings equipped = new ClusterSettings(5, Map.of("failpoints", "true"), EnumSet.allOf(Need.class));
+        for (int number = 1; number <= 30; number++) {
+            verbs.addAll(verbs(generator.draw(number, equipped, profile(1_200, 1_000), singles::draw)));
+        }
+
         assertEquals(
                 generator.repertoire().faults().stream()
-                        .filter(fault -> fault.kind() != FaultKind.TORN_WRITE)
                         .map(FaultTemplate::verb)
                         .collect(Collectors.toSet()),
                 verbs);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.language.Alias;
 import dev.minos.fault.internal.language.Trigger;
@@ -20,10 +21,12 @@ import dev.minos.search.generate.Repertoire;
 import dev.minos.search.generate.StoreProfile;
 import dev.minos.search.strategy.CrashPointsTest;
 import dev.minos.system.internal.spi.Promises;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,6 +38,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class WalkTest {
     private static final StoreProfile SLOW = StoreProfile.assumed(1_000, 3_000, 250);
+    private static final StoreProfile HEAVY =
+            StoreProfile.assumed(2_000, 0, 250).after(new StoreProfile.Start(4_000, 4_000));
 
     private final Generator generator = CrashPointsTest.generator(Promises.DEFAULT);
 
@@ -49,6 +54,11 @@ final class WalkTest {
                         .draw(number, cluster(nodes), profile, walk::draw)
                         .scenario())
                 .toList();
+    }
+
+    private Stream<String> plans(int nodes) {
+        return walks(CrashPointsTest.generator(Promises.DEFAULT), nodes, SLOW, 40).stream()
+                .map(walk -> String.join("\n", walk.plan().lines()) + "\n");
     }
 
     private Generator only(FaultFamily... families) {
@@ -115,18 +125,50 @@ final class WalkTest {
     }
 
     @Test
-    void aHeldLinkOutlastsTheNextStepsAndStepsStrikeDuringAChangeOfTheMembers() {
-        List<String> plans = walks(generator, 3, SLOW, 20).stream()
-                .map(walk -> String.join("\n", walk.plan().lines()) + "\n")
-                .toList();
+    void aHeldLinkOutlastsTheNextSteps() {
         Pattern held = Pattern.compile(
                 "with [^\n]* (cut f\\S+>f\\S+)\n(?:(?:with .*\n)*instead .*\n(?:with .*\n)*?with .* \\1\n){2}");
-        assertTrue(plans.stream().anyMatch(plan -> held.matcher(plan).find()));
-        for (String plan : plans) {
-            assertEquals(
-                    plan.matches("(?s).* (remove|replace|wipe) .*"),
-                    plan.matches("(?s).*with 1ms \\S+ (remove|replace|wipe) (.*instead ){3}.*"),
-                    plan);
+        assertTrue(plans(3).anyMatch(plan -> held.matcher(plan).find()));
+    }
+
+    @Test
+    void theStepsAfterAChangeOfTheMembersStrikeDuringTheJoinAndLetItGoOn() {
+        Pattern change = Pattern.compile("(?s)with 1ms \\S+ (?:remove|replace|wipe) (\\S+)\n(.*)");
+        List<MatchResult> changes =
+                plans(3).flatMap(plan -> change.matcher(plan).results()).toList();
+        for (MatchResult one : changes) {
+            assertTrue(
+                    one.group(2).matches("(?s)with 0s \\S+ on (restart|catch-up|snapshot) .*\nthen .*"), one.group());
+            assertFalse(one.group(2).contains("instead"), one.group());
+        }
+        assertTrue(changes.stream().anyMatch(one -> one.group(2).matches("(?s)[^\n]*: kill it\n.*")));
+        assertTrue(plans(3).anyMatch(plan ->
+                plan.matches("(?s).*throttle (\\S+) [^\n]*\n(with [^\n]*\n)*with 1ms \\S+ replace \\1\n.*")));
+    }
+
+    @Test
+    void fiveNodesAreWorthTheirCostSinceALeaderIsCutOffTogetherWithAFollower() {
+        long withFollower =
+                plans(5).filter(plan -> plan.contains("partition it,other-")).count();
+        assertTrue(withFollower >= 20, withFollower + " of 40");
+    }
+
+    @Test
+    void aHeavyStoreWalksOnFiveNodesAndWithDisksHoweverManyWalksAClusterHas() {
+        for (int walksOfACluster = 1; walksOfACluster <= 6; walksOfACluster++) {
+            Walk walk = new Walk();
+            List<ClusterSettings> clusters = new ArrayList<>();
+            for (int number = 1; number <= 6; number++) {
+                ClusterSettings next =
+                        generator.cluster(number, 0, HEAVY, walk.requirements(generator.context(cluster(3), HEAVY)));
+                clusters.add(next);
+                IntStream.range(0, walksOfACluster).forEach(i -> generator.draw(i, next, HEAVY, walk::draw));
+            }
+            assertEquals(2, clusters.stream().filter(one -> one.nodes() == 5).count());
+            assertTrue(clusters.stream()
+                    .anyMatch(one -> one.snapshotsOften() && one.needs().contains(Need.DISK)));
+            assertTrue(clusters.stream()
+                    .anyMatch(one -> !one.snapshotsOften() && one.needs().isEmpty()));
         }
     }
 
@@ -173,8 +215,7 @@ final class WalkTest {
 
     @Test
     void theClientsOfAHeavyStoreNeitherOutwaitAFailoverNorAbandonRequestsAtOnce() {
-        StoreProfile heavy = StoreProfile.assumed(2_000, 0, 250).after(new StoreProfile.Start(4_000, 4_000));
-        for (Scenario drawn : walks(generator, 3, heavy, 9)) {
+        for (Scenario drawn : walks(generator, 3, HEAVY, 9)) {
             long timeout = drawn.workload().timeout().toMillis();
             assertTrue(1_000 <= timeout && timeout <= 2_000, timeout + " ms");
         }

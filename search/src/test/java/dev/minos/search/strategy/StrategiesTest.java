@@ -245,7 +245,8 @@ final class StrategiesTest {
         List<Scenario> later = untried(lag, DISKS, LIGHT);
 
         assertEquals(List.of(300, 300, 300), lags(later));
-        assertEquals(List.of("isolate follower-1", "slow-fsync follower-1 100ms", "kill it"), faults(later.get(0)));
+        assertEquals(List.of("isolate follower-1", "slow-fsync follower-1 100ms", "kill it"), faults(later.get(1)));
+        assertEquals("unsync-drop it", faults(later.get(0)).get(2));
         assertEquals("received", later.get(0).triggers().get(0).argument());
     }
 
