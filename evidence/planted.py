@@ -153,9 +153,22 @@ def in_time(records: list[Record], part: str) -> list[bool]:
     return [trials.detection(record) is not None for record in records if record["part"] == part]
 
 
+def mean_time(records: list[Record]) -> float:
+    """A miss adds its limit and no finding, which is right if a finding is equally likely in every second."""
+    times = [trials.detection(record) for record in records]
+    spent: float = sum(record["limit"] if time is None else time for record, time in zip(records, times))
+    return spent / sum(time is not None for time in times)
+
+
+def figure(part: str, records: list[Record]) -> str:
+    found = in_time(records, part)
+    mean = f"; mean time to a finding {mean_time(records):.0f} s" if any(found) else ""
+    return f"{part}: found {sum(found)} of {len(found)} in time{mean}"
+
+
 def figures(records: list[Record]) -> list[str]:
-    return [f"{part}: found {sum(found)} of {len(found)} in time"
-            for part in LIMITS if part not in ("ALARMS", "CONTROLS") and (found := in_time(records, part))]
+    return [figure(part, own) for part in LIMITS
+            if part not in ("ALARMS", "CONTROLS") and (own := [each for each in records if each["part"] == part])]
 
 
 def exit_code(records: list[Record]) -> int:
@@ -218,8 +231,8 @@ def main(java: list[str], options: argparse.Namespace) -> int:
                 print(text(records[-1]), flush=True)
     if not records:
         raise ValueError("None of these parts has a system of that name.")
-    for figure in figures(records):
-        print(figure)
+    for line in figures(records):
+        print(line)
     return exit_code(records)
 
 

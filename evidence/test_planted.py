@@ -74,7 +74,13 @@ class PlantedTest(unittest.TestCase):
 
     def test_the_figure_counts_the_bugs_that_were_found_in_time(self) -> None:
         records = [record("PLANTED", 1, "loss"), record("PLANTED", 1, "loss", seconds=61), record("ALARMS", 1)]
-        self.assertEqual(["PLANTED: found 1 of 2 in time"], figures(records))
+        self.assertEqual(["PLANTED: found 1 of 2 in time; mean time to a finding 120 s"], figures(records))
+
+    def test_the_mean_time_includes_the_misses_and_needs_a_finding(self) -> None:
+        quick = [record("BENCHMARK", 1, "loss", seconds=10), record("BENCHMARK", 1, "loss", seconds=20)]
+        self.assertEqual(["BENCHMARK: found 2 of 3 in time; mean time to a finding 45 s",
+                          "NEMESIS: found 0 of 1 in time"],
+                         figures([*quick, record("BENCHMARK", 1), record("NEMESIS", 1)]))
 
     def test_a_finding_after_the_limit_is_a_miss_but_still_a_false_alarm(self) -> None:
         for part in "PLANTED", "ALARMS":
