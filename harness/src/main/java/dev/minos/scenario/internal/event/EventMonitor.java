@@ -74,6 +74,7 @@ public final class EventMonitor implements Events, AutoCloseable {
     private final Recoveries recoveries;
     private final LogTemplates templates = new LogTemplates();
     private final Map<String, String> fixed = new ConcurrentHashMap<>();
+    private final Map<String, NodeProcess> processes = new ConcurrentHashMap<>();
     private final List<Thread> followers = new ArrayList<>();
     private final List<Disk> disks = new ArrayList<>();
     private final StepCounts steps = new StepCounts();
@@ -121,7 +122,7 @@ public final class EventMonitor implements Events, AutoCloseable {
         this.logTimes = SampleFile.create(directory.resolve(RunEvents.LOG_TIMES));
         this.log = new EventLog(event -> write(file, event), clock);
         this.elections = new Elections(log);
-        this.recoveries = new Recoveries(log, writes);
+        this.recoveries = new Recoveries(log, writes, this::isRunning);
     }
 
     private static void write(SampleFile file, ObjectNode line) {
@@ -132,6 +133,12 @@ public final class EventMonitor implements Events, AutoCloseable {
         }
     }
 
+    /** A node or a service that is no process of the testbed counts as running. */
+    private boolean isRunning(String node) {
+        NodeProcess process = processes.get(node);
+        return process == null || process.isAlive();
+    }
+
     private void attach(String node) {
         NodeProcess process;
         try {
@@ -139,6 +146,7 @@ public final class EventMonitor implements Events, AutoCloseable {
         } catch (UnsupportedOperationException notOurs) {
             return;
         }
+        processes.put(node, process);
         Disk disk = system.cluster().disk(node);
         if (disk != null && disk.observe((operation, path) -> log.happened(Event.FILE, node, operation + " " + path))) {
             disks.add(disk);

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ final class Recoveries {
 
     private final EventLog log;
     private final Supplier<LongSupplier> writes;
+    private final Predicate<String> isRunning;
     /** Counts the writes that each absent node misses. */
     private final Map<String, LongSupplier> away = new HashMap<>();
     /** The nodes that each active fault has taken away. */
@@ -46,9 +48,10 @@ final class Recoveries {
     private @Nullable String lastRestarted;
 
     /** @param writes starts a count of acknowledged writes */
-    Recoveries(EventLog log, Supplier<LongSupplier> writes) {
+    Recoveries(EventLog log, Supplier<LongSupplier> writes, Predicate<String> isRunning) {
         this.log = log;
         this.writes = writes;
+        this.isRunning = isRunning;
     }
 
     synchronized @Nullable String lastRestarted() {
@@ -74,7 +77,8 @@ final class Recoveries {
         }
         List<String> nodes = taken.remove(entry.id());
         for (String node : nodes == null ? List.<String>of() : nodes) {
-            if (!starting.contains(node) && taken.values().stream().noneMatch(others -> others.contains(node))) {
+            boolean isHeld = taken.values().stream().anyMatch(others -> others.contains(node));
+            if (!isHeld && !starting.contains(node) && isRunning.test(node)) {
                 isBack(node);
             }
         }

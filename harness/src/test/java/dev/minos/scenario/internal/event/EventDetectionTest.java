@@ -119,24 +119,37 @@ final class EventDetectionTest {
     @Test
     void aHealedNodeCatchesUpOnlyIfItMissedWrites() {
         for (long writes : List.of(0L, 5L)) {
-            Recoveries recoveries = new Recoveries(log, () -> () -> writes);
-            for (FaultLog.Phase phase : List.of(FaultLog.Phase.INSTALLED, FaultLog.Phase.HEALED)) {
-                recoveries.fault(
-                        new FaultLog.Entry(
-                                0,
-                                0,
-                                1,
-                                phase,
-                                "isolate n3",
-                                "",
-                                List.of("n1>n3", "n2>n3", "n3>n1", "n3>n2"),
-                                List.of(),
-                                new Evidence(true, new TreeMap<>()),
-                                null,
-                                null),
-                        null);
-            }
+            isolateAndHeal(new Recoveries(log, () -> () -> writes, node -> true));
             assertEquals(writes == 0 ? List.of() : List.of("catch-up n3"), events);
+        }
+    }
+
+    @Test
+    void aNodeThatWasRemovedWhileItWasCutOffCatchesUpOnlyOnceItRunsAgain() {
+        Recoveries recoveries = new Recoveries(log, () -> () -> 5, node -> false);
+        isolateAndHeal(recoveries);
+        assertEquals(List.of(), events);
+        recoveries.restarted("n3");
+        recoveries.answered(status("n3", "follower", 1));
+        assertEquals(List.of("restart n3", "catch-up n3"), events);
+    }
+
+    private static void isolateAndHeal(Recoveries recoveries) {
+        for (FaultLog.Phase phase : List.of(FaultLog.Phase.INSTALLED, FaultLog.Phase.HEALED)) {
+            recoveries.fault(
+                    new FaultLog.Entry(
+                            0,
+                            0,
+                            1,
+                            phase,
+                            "isolate n3",
+                            "",
+                            List.of("n1>n3", "n2>n3", "n3>n1", "n3>n2"),
+                            List.of(),
+                            new Evidence(true, new TreeMap<>()),
+                            null,
+                            null),
+                    null);
         }
     }
 
