@@ -90,8 +90,12 @@ final class WalkPlan {
         patience = starting + context.recovery() + 2 * Millis.BEYOND_A_STALL;
     }
 
-    List<Plan.Step> draw(int count) {
-        int change = faults.changesMembers() ? Math.max(0, count - 1 - STEPS_DURING_A_JOIN) : count;
+    List<Plan.Step> draw(int most) {
+        // A change of the members comes in the first half, and the walk ends with the join.
+        int change = faults.changesMembers()
+                ? choices.any(IntStream.range(0, (most + 1) / 2).boxed().toList())
+                : most;
+        int count = Math.min(most, change + 1 + STEPS_DURING_A_JOIN);
         When start = followsLeader ? When.then(0).on(Event.WRITE, 0, patience) : When.then(0);
         for (int number = 0; number < count; number++) {
             if (number == change) {
@@ -135,7 +139,7 @@ final class WalkPlan {
         String member = choices.any(context.nodes());
         List<String> away = choices.chance(0.5) ? List.of(member) : minority(spare, choices.chance(0.5));
         long hold = election + briefly();
-        long joining = hold + context.profile().restart() + 2 * context.failover();
+        long joining = 2 * (context.profile().restart() + context.failover());
         When when = start;
         if (faults.takesNodesAway()) {
             steps.add(when.inject(faults.removal(faults.way(any -> true), away), hold));
@@ -143,12 +147,13 @@ final class WalkPlan {
         }
         for (Fault link : Stream.concat(faults.linksOf(member).stream(), faults.slowLinks().stream())
                 .toList()) {
-            steps.add(when.inject(link, 2 * joining));
+            steps.add(when.inject(link, hold + joining));
             when = When.with(0);
         }
         steps.add((when.equals(start) ? start : When.with(1)).inject(faults.atMember(member), hold));
-        wasDown = true;
-        return amidReturn(When.with(0), hold + 2 * context.failover());
+        isAmidReturn = true;
+        // By then the node that was away has caught up, and the member is still starting.
+        return When.with(hold + election).onOrAnyway(Event.CATCH_UP, choices.between(1, election / 2.0), joining);
     }
 
     /** @param isJoining whether a member joins, so that the links have their faults already */
@@ -217,7 +222,7 @@ final class WalkPlan {
         if (step.service == Service.IMPOSSIBLE) {
             return When.instead(soon);
         } else if (isHasty && choices.chance(NOW_AND_THEN)) {
-            return choices.chance(0.5) ? When.instead(soon) : amidReturn(When.instead(0), soon);
+            return choices.chance(0.5) ? When.instead(soon) : amidReturn(soon);
         }
         if (!followsLeader) {
             // Writes may go on at the old leader, or in other shards.
@@ -238,7 +243,7 @@ final class WalkPlan {
     }
 
     /** Returns a start while a node that was away starts, catches up, or receives a snapshot. */
-    private When amidReturn(When from, long latest) {
+    private When amidReturn(long latest) {
         isAmidReturn = true;
         List<Event> events = new ArrayList<>(List.of(Event.CATCH_UP));
         events.addAll(wasDown ? List.of(Event.RESTART) : List.of());
@@ -247,9 +252,10 @@ final class WalkPlan {
                 choices.any(Choices.preferring(events, context.repertoire().events()::contains));
         long restart = wasDown ? context.profile().restart() : 0;
         // A process that has only just been started has not touched its files yet.
-        return event == Event.RESTART
-                ? from.onOrAnyway(event, restart / 2 + choices.between(1 + restart / 4.0, 1 + 1.5 * restart), latest)
-                : from.onOrAnyway(event, choices.between(1, election / 2.0), latest + restart);
+        long delay = event == Event.RESTART
+                ? choices.between(1 + restart / 2.0, 1.0 + restart)
+                : choices.between(1, election / 2.0);
+        return When.instead(0).onOrAnyway(event, delay, latest + restart);
     }
 
     /** A store that may have no majority gets only the time that it would need with one. */

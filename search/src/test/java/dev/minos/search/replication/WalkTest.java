@@ -137,8 +137,7 @@ final class WalkTest {
         List<MatchResult> changes =
                 plans(3).flatMap(plan -> change.matcher(plan).results()).toList();
         for (MatchResult one : changes) {
-            assertTrue(
-                    one.group(2).matches("(?s)with 0s \\S+ on (restart|catch-up|snapshot) .*\nthen .*"), one.group());
+            assertTrue(one.group(2).matches("(?s)with \\S+ \\S+ on catch-up .*\nthen .*"), one.group());
             assertFalse(one.group(2).contains("instead"), one.group());
         }
         assertTrue(changes.stream().anyMatch(one -> one.group(2).matches("(?s)[^\n]*: kill it\n.*")));
