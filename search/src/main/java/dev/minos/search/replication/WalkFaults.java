@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The faults of one {@link Walk}. It uses a random half of its options, as in swarm testing (Groce et al., ISSTA 2012),
@@ -120,11 +121,17 @@ final class WalkFaults {
                 way -> way.weight() * (way.effect().restarts() ? ofRestarts : 1));
     }
 
-    /** Nodes that are cut off keep their links to each other, so a follower can get entries that no majority has. */
+    Optional<FaultTemplate> wayWithoutRestart() {
+        Predicate<FaultTemplate> keepsRunning = way -> !way.effect().restarts();
+        return ways.stream().anyMatch(keepsRunning) ? Optional.of(way(keepsRunning)) : Optional.empty();
+    }
+
+    /** A minority that is cut off keeps its own links, so a follower can get entries that no majority has. */
     Fault removal(FaultTemplate way, List<String> nodes) {
         String target = String.join(",", nodes);
         boolean staysTogether = way.kind() == FaultKind.ISOLATE
                 && nodes.size() > 1
+                && 2 * nodes.size() < context.size()
                 && !context.faults(FaultKind.PARTITION).isEmpty();
         return staysTogether ? Fault.parse("partition " + target) : context.aim(way, target);
     }
@@ -157,9 +164,10 @@ final class WalkFaults {
         return List.copyOf(lastingLinks.values());
     }
 
-    /** Returns the held and the narrow link of a member that joins, which leave time to strike while it does. */
-    List<Fault> linksOf(String member) {
-        return links.stream().map(link -> context.aim(link, member)).toList();
+    /** Returns the faults of the links over which a member joins. */
+    List<Fault> linksOfJoin(String member) {
+        return Stream.concat(links.stream().map(link -> context.aim(link, member)), slowLinks().stream())
+                .toList();
     }
 
     /** Draws a fault that removes a member or damages its files. Two of those could destroy the quorum for good. */

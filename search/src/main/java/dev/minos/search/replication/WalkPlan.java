@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Draws the steps of one {@link Walk}. Each takes a random minority away, and gives the previous one back at the same moment.
@@ -95,7 +94,7 @@ final class WalkPlan {
         int change = faults.changesMembers()
                 ? choices.any(IntStream.range(0, (most + 1) / 2).boxed().toList())
                 : most;
-        int count = Math.min(most, change + 1 + STEPS_DURING_A_JOIN);
+        int count = faults.changesMembers() ? change + 1 + STEPS_DURING_A_JOIN : most;
         When start = followsLeader ? When.then(0).on(Event.WRITE, 0, patience) : When.then(0);
         for (int number = 0; number < count; number++) {
             if (number == change) {
@@ -131,29 +130,38 @@ final class WalkPlan {
         return choices.between(context.failover() / 8.0, 2.0 * context.failover());
     }
 
-    /**
-     * A member is replaced while it is away, or while another node is. Returns the start of the next step, which strikes
-     * while the member joins again.
-     */
+    /** A member is replaced while it is away, or while another node is. Returns the start of the next step. */
     private When changeMembers(When start) {
         String member = choices.any(context.nodes());
         List<String> away = choices.chance(0.5) ? List.of(member) : minority(spare, choices.chance(0.5));
         long hold = election + briefly();
-        long joining = 2 * (context.profile().restart() + context.failover());
-        When when = start;
-        if (faults.takesNodesAway()) {
-            steps.add(when.inject(faults.removal(faults.way(any -> true), away), hold));
-            when = When.with(0);
-        }
-        for (Fault link : Stream.concat(faults.linksOf(member).stream(), faults.slowLinks().stream())
-                .toList()) {
-            steps.add(when.inject(link, hold + joining));
-            when = When.with(0);
-        }
-        steps.add((when.equals(start) ? start : When.with(1)).inject(faults.atMember(member), hold));
+        // The next restart must be that of the member.
+        Optional<Fault> absence = faults.wayWithoutRestart().map(way -> faults.removal(way, away));
+        absence.ifPresent(fault -> steps.add(start.inject(fault, hold)));
+        steps.add((absence.isPresent() ? When.with(1) : start).inject(faults.atMember(member), hold));
+        return amidJoin(member);
+    }
+
+    /** A removal may take seconds, so times count from the member's restart. Only on a bad link is a catch-up long enough to strike. */
+    private When amidJoin(String member) {
         isAmidReturn = true;
-        // By then the node that was away has caught up, and the member is still starting.
-        return When.with(hold + election).onOrAnyway(Event.CATCH_UP, choices.between(1, election / 2.0), joining);
+        List<Fault> links = faults.linksOfJoin(member);
+        if (links.isEmpty()) {
+            return When.with(0).onOrAnyway(Event.RESTART, whileStarting(), patience);
+        }
+        long joining = 2 * (context.profile().restart() + context.failover());
+        When when = When.with(0).onOrAnyway(Event.RESTART, 0, patience);
+        for (Fault link : links) {
+            steps.add(when.inject(link, joining));
+            when = When.with(0);
+        }
+        return when.onOrAnyway(Event.CATCH_UP, choices.between(1, DRAINED), 2 * joining);
+    }
+
+    /** A process that has only just been started has not touched its files yet. */
+    private long whileStarting() {
+        long restart = context.profile().restart();
+        return choices.between(1 + restart / 2.0, 1.0 + restart);
     }
 
     /** @param isJoining whether a member joins, so that the links have their faults already */
@@ -162,7 +170,7 @@ final class WalkPlan {
         // A node that is only cut off again while it returns goes on where it was.
         boolean prefersCrash = isAmidReturn && takesLeader;
         isAmidReturn = false;
-        int count = losesMajority && !isLast && choices.chance(NOW_AND_THEN / 2)
+        int count = losesMajority && !isLast && !isJoining && choices.chance(NOW_AND_THEN / 2)
                 ? spare + 1
                 : spare > 1 && choices.chance(NOW_AND_THEN) ? spare - 1 : spare;
         List<String> away = minority(count, takesLeader);
@@ -250,12 +258,9 @@ final class WalkPlan {
         events.addAll(context.cluster().snapshotsOften() ? List.of(Event.SNAPSHOT) : List.of());
         Event event =
                 choices.any(Choices.preferring(events, context.repertoire().events()::contains));
-        long restart = wasDown ? context.profile().restart() : 0;
-        // A process that has only just been started has not touched its files yet.
-        long delay = event == Event.RESTART
-                ? choices.between(1 + restart / 2.0, 1.0 + restart)
-                : choices.between(1, election / 2.0);
-        return When.instead(0).onOrAnyway(event, delay, latest + restart);
+        long delay = event == Event.RESTART ? whileStarting() : choices.between(1, election / 2.0);
+        return When.instead(0)
+                .onOrAnyway(event, delay, latest + (wasDown ? context.profile().restart() : 0));
     }
 
     /** A store that may have no majority gets only the time that it would need with one. */

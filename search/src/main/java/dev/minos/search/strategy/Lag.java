@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A follower falls behind until it needs a snapshot, which it gets over a slow link while clients go on using it. Once that
@@ -79,7 +80,13 @@ public final class Lag implements Strategy {
 
     private static boolean canCrash(DrawContext context) {
         return !context.faults(FaultKind.SLOW_FSYNC).isEmpty()
-                && !context.faults(FaultKind.KILL).isEmpty();
+                && !crashKinds(context).isEmpty();
+    }
+
+    private static List<FaultKind> crashKinds(DrawContext context) {
+        return Stream.of(FaultKind.UNSYNC_DROP, FaultKind.KILL)
+                .filter(kind -> !context.faults(kind).isEmpty())
+                .toList();
     }
 
     @Override
@@ -104,13 +111,14 @@ public final class Lag implements Strategy {
         if (isCrash) {
             // Slow fsyncs stretch the moments in which only some of its files are new.
             long patience = longest + 2 * context.failover() + 15_000;
-            boolean losesPower =
-                    crashes % 2 == 0 && !context.faults(FaultKind.UNSYNC_DROP).isEmpty();
+            // The kinds take turns, and shift after each round so that each meets every fsync.
+            List<FaultKind> kinds = crashKinds(context);
+            FaultKind kind = kinds.get((crashes + crashes / FSYNCS) % kinds.size());
             long after = (crashes++ % FSYNCS) * FSYNC_MILLIS + context.choices().between(10, FSYNC_MILLIS - 10);
             steps.add(When.with(0)
                     .inject(Fault.parse("slow-fsync " + node + " " + FSYNC_MILLIS + "ms"), patience + after));
             When installing = When.instead(0).on(Event.SNAPSHOT, "received", after, patience);
-            steps.add(installing.inject(Fault.parse(losesPower ? "unsync-drop it" : "kill it"), 100));
+            steps.add(installing.inject(Fault.parse(kind.verb() + " it"), 100));
             return new Draft(TrafficProfile.FILLING, steps);
         }
         if (!context.faults(FaultKind.THROTTLE).isEmpty()) {

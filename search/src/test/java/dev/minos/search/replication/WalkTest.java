@@ -132,17 +132,28 @@ final class WalkTest {
     }
 
     @Test
-    void theStepsAfterAChangeOfTheMembersStrikeDuringTheJoinAndLetItGoOn() {
-        Pattern change = Pattern.compile("(?s)with 1ms \\S+ (?:remove|replace|wipe) (\\S+)\n(.*)");
+    void theStepsAfterAChangeOfTheMembersWaitForItsRestartAndLetTheJoinGoOn() {
+        Pattern change = Pattern.compile("(?s)([^\\n]*)\\n[^\\n]* (?:remove|replace|wipe) (\\S+)\\n(.*)");
         List<MatchResult> changes =
                 plans(3).flatMap(plan -> change.matcher(plan).results()).toList();
         for (MatchResult one : changes) {
-            assertTrue(one.group(2).matches("(?s)with \\S+ \\S+ on catch-up .*\nthen .*"), one.group());
-            assertFalse(one.group(2).contains("instead"), one.group());
+            // A removal may take seconds, as in etcd.
+            assertTrue(
+                    one.group(3).matches("(?s)with 0s \\S+ on restart [^\\n]*within \\d\\ds .*\\nthen .*"),
+                    one.group());
+            assertFalse(one.group(3).contains("instead"), one.group());
         }
-        assertTrue(changes.stream().anyMatch(one -> one.group(2).matches("(?s)[^\n]*: kill it\n.*")));
-        assertTrue(plans(3).anyMatch(plan ->
-                plan.matches("(?s).*throttle (\\S+) [^\n]*\n(with [^\n]*\n)*with 1ms \\S+ replace \\1\n.*")));
+        List<String> joins = changes.stream()
+                .map(one -> one.group(3).replace(one.group(2), "MEMBER"))
+                .toList();
+        assertTrue(joins.stream().anyMatch(join -> join.matches("(?s).* on catch-up [^\\n]*: kill it\\n.*")));
+        assertTrue(joins.stream().anyMatch(join -> join.contains("throttle MEMBER")));
+    }
+
+    @Test
+    void oneNodeTooManyLeavesNoMajorityOfFive() {
+        assertTrue(plans(5).anyMatch(plan -> plan.matches("(?s).* isolate [^,\\n]+,[^,\\n]+,.*")));
+        assertTrue(plans(5).noneMatch(plan -> plan.matches("(?s).* partition [^,\\n]+,[^,\\n]+,.*")));
     }
 
     @Test

@@ -266,6 +266,18 @@ final class StrategiesTest {
     }
 
     @Test
+    void aReceiverLosesPowerAndIsKilledAtEachOfTheFsyncs() {
+        Lag lag = new Lag();
+        lag.ended(outcome(generator.draw(0, DISKS, LIGHT, lag::draw).scenario(), receipt("n2")));
+        Set<String> pairs = new HashSet<>();
+        for (int number = 1; number <= 8; number++) {
+            Scenario crash = generator.draw(number, DISKS, LIGHT, lag::draw).scenario();
+            pairs.add(faults(crash).get(2) + crash.triggers().get(0).delay().toMillis() / 100);
+        }
+        assertEquals(8, pairs.size(), pairs::toString);
+    }
+
+    @Test
     void outagesBeginWithAllNodesAndThenPairEveryCrashWithEveryChoiceOfVictims() {
         Outages outages = new Outages();
         List<String> first = untried(outages, DISKS, HEAVY).stream()
