@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
  */
 final class FaultLanguageTest {
     private static final int MOST_EPISODES = 2_000;
+    private static final int SEARCHES = 2;
 
     /** Each reason follows a regular expression for the features that no search draws. */
     private static final Map<String, String> NEVER = Map.of(
@@ -172,14 +173,18 @@ final class FaultLanguageTest {
             assertTrue(
                     missing.removeIf(Pattern.compile("\\b(" + excused + ")\\b").asPredicate()), "outdated: " + excused);
         }
-        CoverageProperties.search(store, new Episodes(system, scope(system, Map.of()), 1, new SearchRecord()), all -> {
-            if (!all.isEmpty()) {
-                Scenario latest = all.get(all.size() - 1).episode().fitted();
-                assertNull(latest.misfit(), latest.plan().lines()::toString);
-                applied(latest.plan().steps()).forEach(missing::remove);
-            }
-            return missing.isEmpty() || all.size() == MOST_EPISODES;
-        });
+        // Whether one search draws the rarest features depends on its seed, so a second one gets half of the episodes.
+        for (int seed = 1; seed <= SEARCHES && !missing.isEmpty(); seed++) {
+            Episodes episodes = new Episodes(system, scope(system, Map.of()), seed, new SearchRecord());
+            CoverageProperties.search(store, episodes, all -> {
+                if (!all.isEmpty()) {
+                    Scenario latest = all.get(all.size() - 1).episode().fitted();
+                    assertNull(latest.misfit(), latest.plan().lines()::toString);
+                    applied(latest.plan().steps()).forEach(missing::remove);
+                }
+                return missing.isEmpty() || all.size() == MOST_EPISODES / SEARCHES;
+            });
+        }
         assertEquals(Set.of(), missing);
     }
 
