@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Fault;
+import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.search.generate.Repertoire;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Scenarios on a system with {@code nodes}. */
@@ -83,8 +85,15 @@ final class FixedSizeFittingTest {
     void randomScenariosKeepOnlyWhatOneNodeCanSuffer() {
         Fitting fitting = on(1, Capability.CAS, Capability.DELETE, Capability.MEMBERSHIP);
         Set<String> verbs = new HashSet<>();
-        for (Scenario random : Nightly.suite(Repertoire.complete(Catalogue::scenario), 7, Duration.ofHours(1))
-                .scenarios()) {
+        Repertoire all = Repertoire.complete(Catalogue::scenario);
+        // Few walks have a stop, and fewer still one of the leader, so a second suite has no other faults to draw.
+        Repertoire stops = all.withFaults(all.faults().stream()
+                .filter(fault -> fault.kind() == FaultKind.STOP)
+                .toList());
+        List<Scenario> scenarios = Stream.of(all, stops)
+                .flatMap(repertoire -> Nightly.suite(repertoire, 7, Duration.ofHours(1)).scenarios().stream())
+                .toList();
+        for (Scenario random : scenarios) {
             try {
                 Scenario fitted = fitting.of(random).scenario();
                 assertTrue(fitted.breaks());
