@@ -47,7 +47,7 @@ public final class Walk implements Strategy {
         return followsLeader(context) && !context.profile().knowsFailover();
     }
 
-    /** Returns walks of this length. */
+    /** Returns walks of at most so many steps, which must be three or more. */
     public static Function<DrawContext, Draft> of(int steps) {
         return context -> new Walk().draw(context, steps);
     }

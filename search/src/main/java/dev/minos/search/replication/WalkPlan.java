@@ -29,6 +29,9 @@ final class WalkPlan {
     /** A step goes on for up to so long after its first write, so a node may miss more than a snapshot interval. */
     private static final long MOST_WRITING = 1_000;
 
+    /** A step strikes at most so long after a new member has begun to catch up, so that it has not finished. */
+    private static final long AMID_CATCH_UP = 50;
+
     private static final int FEW_WRITES = 10;
     private static final int STEPS_DURING_A_JOIN = 2;
     /** The part of the steps that an option such as haste changes. */
@@ -52,9 +55,6 @@ final class WalkPlan {
     /** Whether the previous step has left a node that must start. */
     private boolean wasDown;
 
-    /** Whether the next step strikes while a node returns. That node then stands in for the leader. */
-    private boolean isAmidReturn;
-
     /** What the store must do under the faults of a step. */
     private enum Service {
         OWED,
@@ -68,6 +68,13 @@ final class WalkPlan {
      * @param later these may take their time, such as the removal of a member
      */
     private record Step(List<Fault> together, List<Fault> later, boolean takesLeader, Service service) {}
+
+    /** @param isAmidReturn whether the step strikes while a node returns. That node then stands in for the leader */
+    private record Start(When when, boolean isAmidReturn) {
+        Start(When when) {
+            this(when, false);
+        }
+    }
 
     WalkPlan(DrawContext context) {
         this.context = context;
@@ -89,36 +96,38 @@ final class WalkPlan {
         patience = starting + context.recovery() + 2 * Millis.BEYOND_A_STALL;
     }
 
+    /** @param most at least three steps */
     List<Plan.Step> draw(int most) {
         // A change of the members comes in the first half, and the walk ends with the join.
+        int places = Math.min((most + 1) / 2, most - STEPS_DURING_A_JOIN);
         int change = faults.changesMembers()
-                ? choices.any(IntStream.range(0, (most + 1) / 2).boxed().toList())
+                ? choices.any(IntStream.range(0, places).boxed().toList())
                 : most;
         int count = faults.changesMembers() ? change + 1 + STEPS_DURING_A_JOIN : most;
-        When start = followsLeader ? When.then(0).on(Event.WRITE, 0, patience) : When.then(0);
+        Start start = new Start(followsLeader ? When.then(0).on(Event.WRITE, 0, patience) : When.then(0));
         for (int number = 0; number < count; number++) {
+            When when = start.when;
             if (number == change) {
-                start = changeMembers(start);
+                start = new Start(changeMembers(when), true);
                 continue;
             }
             boolean isLast = number == count - 1;
-            Step step = step(number > change, isLast);
+            Step step = step(start.isAmidReturn, number > change, isLast);
             if (step.together.isEmpty() && step.later.isEmpty()) {
                 continue;
             }
             if (!Walk.sparesNodes(context) || number > change) {
-                add(start, step, briefly(), 0);
-                start = context.afterWrites(0, context.profile().margin());
+                add(when, step, briefly(), 0);
+                start = new Start(context.afterWrites(0, context.profile().margin()));
             } else if (isLast) {
                 // What the walk has left behind is only tested once a leader has built on it.
-                add(start, step, step.takesLeader ? election : DRAINED, FEW_WRITES);
+                add(when, step, step.takesLeader ? election : DRAINED, FEW_WRITES);
             } else {
-                When next = end(
+                start = end(
                         step,
-                        start.trigger() != null
-                                && OF_LEADER.contains(start.trigger().event()));
-                add(start, step, next.latest() + election, 0);
-                start = next;
+                        when.trigger() != null
+                                && OF_LEADER.contains(when.trigger().event()));
+                add(when, step, start.when.latest() + election, 0);
                 wasDown = step.together.stream()
                         .anyMatch(fault -> FaultKind.of(fault).impact().restartsNodes());
             }
@@ -144,7 +153,6 @@ final class WalkPlan {
 
     /** A removal may take seconds, so times count from the member's restart. Only on a bad link is a catch-up long enough to strike. */
     private When amidJoin(String member) {
-        isAmidReturn = true;
         List<Fault> links = faults.linksOfJoin(member);
         if (links.isEmpty()) {
             return When.with(0).onOrAnyway(Event.RESTART, whileStarting(), patience);
@@ -155,7 +163,7 @@ final class WalkPlan {
             steps.add(when.inject(link, joining));
             when = When.with(0);
         }
-        return when.onOrAnyway(Event.CATCH_UP, choices.between(1, DRAINED), 2 * joining);
+        return when.onOrAnyway(Event.CATCH_UP, choices.between(1, AMID_CATCH_UP), 2 * joining);
     }
 
     /** A process that has only just been started has not touched its files yet. */
@@ -165,11 +173,10 @@ final class WalkPlan {
     }
 
     /** @param isJoining whether a member joins, so that the links have their faults already */
-    private Step step(boolean isJoining, boolean isLast) {
+    private Step step(boolean isAmidReturn, boolean isJoining, boolean isLast) {
         boolean takesLeader = Walk.awaitsFirstElection(context) || choices.chance(0.5);
         // A node that is only cut off again while it returns goes on where it was.
         boolean prefersCrash = isAmidReturn && takesLeader;
-        isAmidReturn = false;
         int count = losesMajority && !isLast && !isJoining && choices.chance(NOW_AND_THEN / 2)
                 ? spare + 1
                 : spare > 1 && choices.chance(NOW_AND_THEN) ? spare - 1 : spare;
@@ -225,13 +232,18 @@ final class WalkPlan {
     }
 
     /** @param knowsLeader whether the step began at an event, whose node is the leader */
-    private When end(Step step, boolean knowsLeader) {
+    private Start end(Step step, boolean knowsLeader) {
         long soon = choices.between(election / 4.0, 2.0 * election);
         if (step.service == Service.IMPOSSIBLE) {
-            return When.instead(soon);
+            return new Start(When.instead(soon));
         } else if (isHasty && choices.chance(NOW_AND_THEN)) {
-            return choices.chance(0.5) ? When.instead(soon) : amidReturn(soon);
+            return choices.chance(0.5) ? new Start(When.instead(soon)) : new Start(amidReturn(soon), true);
         }
+        return new Start(afterProgress(step, knowsLeader));
+    }
+
+    /** Returns a start after some acknowledged writes, or at an election. */
+    private When afterProgress(Step step, boolean knowsLeader) {
         if (!followsLeader) {
             // Writes may go on at the old leader, or in other shards.
             return When.instead(choices.between(election / 4.0, 1.5 * election))
@@ -252,7 +264,6 @@ final class WalkPlan {
 
     /** Returns a start while a node that was away starts, catches up, or receives a snapshot. */
     private When amidReturn(long latest) {
-        isAmidReturn = true;
         List<Event> events = new ArrayList<>(List.of(Event.CATCH_UP));
         events.addAll(wasDown ? List.of(Event.RESTART) : List.of());
         events.addAll(context.cluster().snapshotsOften() ? List.of(Event.SNAPSHOT) : List.of());

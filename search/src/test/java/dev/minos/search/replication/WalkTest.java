@@ -151,6 +151,17 @@ final class WalkTest {
     }
 
     @Test
+    void aWalkOfThreeStepsHasNoneBeforeAChangeOfTheMembersSinceTheJoinTakesTwo() {
+        List<String> plans = IntStream.rangeClosed(1, 40)
+                .mapToObj(number -> generator.draw(number, cluster(3), SLOW, Walk.of(3)))
+                .map(walk -> String.join("\n", walk.scenario().plan().lines()))
+                .filter(plan -> plan.matches("(?s).* (remove|replace|wipe) .*"))
+                .toList();
+        assertFalse(plans.isEmpty());
+        plans.forEach(plan -> assertFalse(plan.contains("instead"), plan));
+    }
+
+    @Test
     void oneNodeTooManyLeavesNoMajorityOfFive() {
         assertTrue(plans(5).anyMatch(plan -> plan.matches("(?s).* isolate [^,\\n]+,[^,\\n]+,.*")));
         assertTrue(plans(5).noneMatch(plan -> plan.matches("(?s).* partition [^,\\n]+,[^,\\n]+,.*")));
