@@ -68,17 +68,29 @@ final class Recoveries {
         log.began(Event.RESTART, node, "");
     }
 
-    synchronized void fault(FaultLog.Entry entry, @Nullable String leader) {
+    void fault(FaultLog.Entry entry, @Nullable String leader) {
         if (entry.phase() == FaultLog.Phase.INSTALLED) {
-            List<String> nodes = takenBy(entry, leader);
-            taken.put(entry.id(), nodes);
-            nodes.forEach(node -> away.computeIfAbsent(node, absent -> writes.get()));
-            return;
+            take(entry.id(), takenBy(entry, leader));
+        } else {
+            // A process that is being stopped may not answer at once, so this holds no lock.
+            giveBack(entry.id(), nodesOf(entry.id()).stream().filter(isRunning).toList());
         }
-        List<String> nodes = taken.remove(entry.id());
-        for (String node : nodes == null ? List.<String>of() : nodes) {
+    }
+
+    private synchronized void take(int fault, List<String> nodes) {
+        taken.put(fault, nodes);
+        nodes.forEach(node -> away.computeIfAbsent(node, absent -> writes.get()));
+    }
+
+    private synchronized List<String> nodesOf(int fault) {
+        return taken.getOrDefault(fault, List.of());
+    }
+
+    private synchronized void giveBack(int fault, List<String> running) {
+        taken.remove(fault);
+        for (String node : running) {
             boolean isHeld = taken.values().stream().anyMatch(others -> others.contains(node));
-            if (!isHeld && !starting.contains(node) && isRunning.test(node)) {
+            if (!isHeld && !starting.contains(node)) {
                 isBack(node);
             }
         }

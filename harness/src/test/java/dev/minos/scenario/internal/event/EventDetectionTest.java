@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -122,6 +123,15 @@ final class EventDetectionTest {
             isolateAndHeal(new Recoveries(log, () -> () -> writes, node -> true));
             assertEquals(writes == 0 ? List.of() : List.of("catch-up n3"), events);
         }
+    }
+
+    @Test
+    void aProcessThatIsSlowToAnswerHoldsUpNoStatus() {
+        AtomicReference<Recoveries> own = new AtomicReference<>();
+        List<Boolean> locked = new ArrayList<>();
+        own.set(new Recoveries(log, () -> () -> 5, node -> locked.add(Thread.holdsLock(own.get()))));
+        isolateAndHeal(own.get());
+        assertEquals(List.of(false), locked);
     }
 
     @Test
