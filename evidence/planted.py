@@ -149,8 +149,8 @@ def fails(record: Record) -> bool:
     return not found and (untested or record["part"] == "SCENARIOS")
 
 
-def in_time(records: list[Record], part: str) -> list[bool]:
-    return [trials.detection(record) is not None for record in records if record["part"] == part]
+def in_time(records: list[Record]) -> list[bool]:
+    return [trials.detection(record) is not None for record in records]
 
 
 def mean_time(records: list[Record]) -> float:
@@ -161,7 +161,7 @@ def mean_time(records: list[Record]) -> float:
 
 
 def figure(part: str, records: list[Record]) -> str:
-    found = in_time(records, part)
+    found = in_time(records)
     mean = f"; mean time to a finding {mean_time(records):.0f} s" if any(found) else ""
     return f"{part}: found {sum(found)} of {len(found)} in time{mean}"
 
@@ -172,7 +172,7 @@ def figures(records: list[Record]) -> list[str]:
 
 
 def exit_code(records: list[Record]) -> int:
-    found = in_time(records, "PLANTED")
+    found = in_time([record for record in records if record["part"] == "PLANTED"])
     return int(any(map(fails, records)) or sum(found) < LEAST_FOUND * len(found))
 
 

@@ -12,7 +12,7 @@ import java.util.Map;
 
 /**
  * Minos' nodes from the source tree that the property {@code minos.build} names, so that the present search can be measured on
- * the real bugs of a release. The property {@code minos.node.archive} must name that tree's class archive.
+ * the real bugs of a release.
  */
 public final class NodesOfBuild extends StandardNodes {
     @Override
@@ -22,7 +22,11 @@ public final class NodesOfBuild extends StandardNodes {
         if (tree == null) {
             throw new IOException("Name a built source tree of Minos with -Dminos.build=DIRECTORY.");
         }
-        Build build = new Build(Build.at(tree).classPath(), Build.own().archive(), List.of());
+        // The launchers of both trees name the class archive after the JVM.
+        Path archive = Path.of(tree, "scenarios", "target")
+                .resolve(Build.own().archive().getFileName())
+                .toAbsolutePath();
+        Build build = new Build(Build.at(tree).classPath(), archive, List.of());
         return new MinosSystem(nodes, directory, nodeOptions, seed, rig, build);
     }
 }
