@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -271,8 +272,10 @@ class TimelinePageIT {
                 .verdict("expected", "")
                 .op(new Op(0, "txn", null, steps, null, "n1", MS, 2 * MS, "ok"))
                 .write());
-        assertEquals(5, browser.all(".timeline [name=key] option").size());
-        assertShows("[name=key] option", "1 [2] (1)");
+        List<String> keys = ((List<?>) texts("[name=key] option")).stream().map(String::valueOf).toList();
+        assertEquals(5, Set.copyOf(keys).size(), keys::toString);
+        assertEquals(List.of("\"1\" (1)", "1 (1)"), keys.subList(1, 3));
+        assertTrue(keys.get(3).contains("ppa ") && keys.get(4).contains("ppb "), keys::toString);
     }
 
     @Test
