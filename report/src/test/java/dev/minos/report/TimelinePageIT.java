@@ -272,7 +272,8 @@ class TimelinePageIT {
                 .verdict("expected", "")
                 .op(new Op(0, "txn", null, steps, null, "n1", MS, 2 * MS, "ok"))
                 .write());
-        List<String> keys = ((List<?>) texts("[name=key] option")).stream().map(String::valueOf).toList();
+        List<String> keys = ((List<?>) texts("[name=key] option"))
+                .stream().map(String::valueOf).toList();
         assertEquals(5, Set.copyOf(keys).size(), keys::toString);
         assertEquals(List.of("\"1\" (1)", "1 (1)"), keys.subList(1, 3));
         assertTrue(keys.get(3).contains("ppa ") && keys.get(4).contains("ppb "), keys::toString);

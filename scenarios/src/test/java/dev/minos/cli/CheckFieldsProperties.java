@@ -68,9 +68,16 @@ class CheckFieldsProperties {
         String output = check(text, followed);
         for (int round = 0; output.charAt(0) != verdict; round++) {
             Matcher option = OPTION.matcher(output);
-            assertTrue(round < 3 && option.find(), rules + " " + followed + " " + output);
-            followed.add(option.group(1));
-            output = check(text, followed);
+            boolean namesField = option.find();
+            // If only deletes have seen that a write was lost, their results raise a doubt.
+            boolean namesDoubt = output.contains("--ignore-doubt unused-results");
+            assertTrue(round < 3 && (namesField || namesDoubt), rules + " " + followed + " " + output);
+            if (namesField) {
+                followed.add(option.group(1));
+                output = check(text, followed);
+            } else {
+                output = check(text, followed, "--ignore-doubt", "unused-results");
+            }
         }
 
         String stated = check(text, rules);

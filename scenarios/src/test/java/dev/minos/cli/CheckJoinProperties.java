@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
-import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -34,8 +33,6 @@ class CheckJoinProperties {
         Random random = new Random(seed);
         int tick = 1 + random.nextInt(12);
         String own = text(run(random, 1 + random.nextInt(3), "x", tick, 4));
-        // A history without a read is unknown, and the other files have reads.
-        Assume.that(own.contains("read"));
         String others = text(run(random, 2, "y", tick, 0)) + " & " + text(run(random, 1, "z", tick, 0));
         String joined = check(random.nextBoolean() ? own + " & " + others : others + " & " + own, "--join");
         assertEquals(check(own).charAt(0), joined.charAt(0), own + " & " + others + "\n" + joined);
@@ -89,7 +86,7 @@ class CheckJoinProperties {
         List<Event> events = new ArrayList<>();
         Map<Integer, Event> open = new HashMap<>();
         Map<String, String> state = new HashMap<>();
-        while (events.size() < 14 || !open.isEmpty()) {
+        while (isShort(events) || !open.isEmpty()) {
             int client = random.nextInt(clients);
             Event call = open.remove(client);
             int time = events.size() / tick;
@@ -100,7 +97,7 @@ class CheckJoinProperties {
                 boolean isWrong = call.f().equals("read") && wrong > 0 && random.nextInt(wrong) == 0;
                 String value = isWrong ? "nil" : state.getOrDefault(call.key(), "nil");
                 events.add(new Event(client, "ok", call.f(), call.key(), value, time));
-            } else if (events.size() < 14) {
+            } else if (isShort(events)) {
                 String key = String.valueOf(keys.charAt(random.nextInt(keys.length())));
                 boolean reads = events.size() > 11 || (!events.isEmpty() && random.nextBoolean());
                 call = new Event(
@@ -110,6 +107,12 @@ class CheckJoinProperties {
             }
         }
         return events;
+    }
+
+    /** A history without a read would be unknown. */
+    private static boolean isShort(List<Event> events) {
+        return events.size() < 14
+                || events.stream().noneMatch(event -> event.f().equals("read"));
     }
 
     private record Call(int start, Event end) {

@@ -64,6 +64,8 @@ final class StrategiesTest {
             LIGHT.after(new Observation(0, 8_000, 0, Failover.UNSEEN, Pace.CHAIN_SUITED, false));
     private static final ClusterSettings DISKS =
             new ClusterSettings(3, Map.of("snapshot-every", "20"), Set.of(Need.DISK));
+    private static final List<Map<String, String>> SHORTENED =
+            List.of(Map.of("election-timeout", "150ms..300ms"), Map.of("election-timeout-ms", "150"));
     private static final RunEvents.Event TAKEN = new RunEvents.Event("snapshot", "n2", "taking a snapshot", 0, 1);
 
     private final Generator generator = new Generator(ALL, 1);
@@ -112,26 +114,37 @@ final class StrategiesTest {
         return scenario.plan().steps().stream().map(step -> step.fault().line()).toList();
     }
 
-    @Property(tries = 5)
-    void paddedValuesMeetFaultsOfLinksOnlyWithTheStoresOwnElectionTimeout(@ForAll long seed) {
-        for (Map<String, String> options : List.of(
-                Map.<String, String>of(),
-                Map.of("election-timeout", "150ms..300ms"),
-                Map.of("election-timeout-ms", "150"))) {
-            Generator seeded = new Generator(ALL, seed);
-            ClusterSettings cluster = new ClusterSettings(5, options, Set.of(Need.DISK));
-            Set<Boolean> onLinks = new HashSet<>();
-            for (Strategy strategy : List.of(new Outages(), new Walk(), new Chains())) {
-                for (int number = 0; number < 40; number++) {
-                    Generator.Episode drawn = seeded.draw(number, cluster, LIGHT, strategy::draw);
-                    if (drawn.parts().get(0).valueBytes() > 0) {
-                        onLinks.add(drawn.scenario().faults().stream()
-                                .anyMatch(fault -> FaultKind.of(fault).impact().isOnLinks()));
-                    }
+    /** Returns for each episode with padded values whether it has a fault of links. */
+    private static Set<Boolean> paddedOnLinks(long seed, Map<String, String> options) {
+        Generator seeded = new Generator(ALL, seed);
+        ClusterSettings cluster = new ClusterSettings(5, options, Set.of(Need.DISK));
+        Set<Boolean> onLinks = new HashSet<>();
+        for (Strategy strategy : List.of(new Outages(), new Walk(), new Chains())) {
+            for (int number = 0; number < 40; number++) {
+                Generator.Episode drawn = seeded.draw(number, cluster, LIGHT, strategy::draw);
+                if (drawn.parts().get(0).valueBytes() > 0) {
+                    onLinks.add(drawn.scenario().faults().stream()
+                            .anyMatch(fault -> FaultKind.of(fault).impact().isOnLinks()));
                 }
             }
-            assertEquals(options.isEmpty() ? Set.of(false, true) : Set.of(false), onLinks, options::toString);
         }
+        return onLinks;
+    }
+
+    @Property(tries = 5)
+    void paddedValuesMeetFaultsOfLinksOnlyWithTheStoresOwnElectionTimeout(@ForAll long seed) {
+        assertTrue(paddedOnLinks(seed, Map.of()).contains(true));
+        SHORTENED.forEach(options -> assertFalse(paddedOnLinks(seed, options).contains(true), options::toString));
+    }
+
+    /** Most episodes have a fault of links, so some seeds pad the values of no other. */
+    @Test
+    void paddedValuesMeetOtherFaultsWithEveryElectionTimeout() {
+        Stream.concat(Stream.of(Map.<String, String>of()), SHORTENED.stream())
+                .forEach(options -> assertTrue(
+                        IntStream.rangeClosed(1, 10)
+                                .anyMatch(seed -> paddedOnLinks(seed, options).contains(false)),
+                        options::toString));
     }
 
     @Test
