@@ -14,8 +14,8 @@ const mayDiscard = (edit) => !edit.isChanged || confirm("Discard the unsaved edi
 /** Returns the key that is open afterwards, since the user may decline to leave the present one. */
 export function openKey(key) {
   const { open, left } = state;
-  open.name = escaped(open.key);
   if (key !== open.key && (open.isPending || mayDiscard(open))) {
+    open.name = escaped(open.key);
     state.open = left.get(key) ?? new Edit(key);
     for (const edit of left.values()) if (edit.key === key || edit.isSaved) left.delete(edit.key);
     if (open.isPending) left.set(open.key, open);

@@ -70,7 +70,7 @@ function renderConflict(edit) {
 }
 
 /** The kind and the text of the message about the last write. */
-function outcome({ write, refusal, isSaved, isPending }) {
+function outcome({ write, latest, refusal, isSaved, isPending }) {
   if (refusal && !isPending) return ["failed", refusal];
   switch (write?.outcome) {
     case "writing": return ["", "Writing…"];
@@ -79,7 +79,8 @@ function outcome({ write, refusal, isSaved, isPending }) {
     case "failed": return ["failed", `Failed, nothing was written: ${write.message}.`];
     case "ok":
       if (isSaved) return ["ok", write.entry ? `Saved as version ${write.entry.version}.` : "Deleted."];
-      return ["", `Your last write ${write.entry ? `created version ${write.entry.version}` : "deleted the key"}. There have been changes since.`];
+      return ["", `Your last write ${write.entry ? `created version ${write.entry.version}` : "deleted the key"}. `
+        + (latest?.version === write.entry?.version ? "You have made changes since." : "The key has changed since.")];
     default: return ["", ""];
   }
 }

@@ -150,6 +150,30 @@ final class EditorIT {
     }
 
     @Test
+    void aCopyKeepsItsNameWhileOtherKeysAreLookedFor() throws Exception {
+        page.edit("prod", "a");
+        browser.find("#value").sendKeys("b");
+        browser.find("#key").sendKeys(Keys.chord(Keys.CONTROL, "a"), "staging");
+        browser.find("#prefix").sendKeys("stag");
+        // The page declines to discard the edit.
+        browser.find("#key").sendKeys(Keys.ENTER);
+        page.click("#save");
+        page.awaitText("#outcome.ok", "Saved");
+        assertEquals(List.of("a", "ab"), List.of(page.valueOf("prod"), page.valueOf("staging")));
+    }
+
+    @Test
+    void ownTypingIsToldFromAnotherClientsChange() {
+        page.edit("whose", "a");
+        page.appendAndSave("b");
+        page.awaitText("#outcome.ok", "Saved");
+        browser.find("#value").sendKeys("c");
+        page.awaitText("#outcome", "You have made changes since");
+        page.putMeanwhile("whose", "theirs");
+        page.awaitText("#outcome", "The key has changed since");
+    }
+
+    @Test
     void savedIsSaidOnlyOfTheNameAndTheValueThatAreShown() {
         page.edit("said", "a");
         page.appendAndSave("b");
