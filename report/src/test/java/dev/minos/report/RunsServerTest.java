@@ -132,6 +132,29 @@ class RunsServerTest {
     }
 
     @Test
+    void nothingIsMadeUpAboutADeletedScenario() throws Exception {
+        Path suite = suite("violated");
+        Path kept = suite.resolve("healthy/run.json");
+        Files.writeString(kept, Files.readString(kept).replaceFirst("\\{", "{\"workload\": \"counter\","));
+        assertEquals(303, delete("quick/1/second", token()).statusCode());
+
+        String page = Files.readString(ReportPage.write(suite));
+
+        String section = page.substring(page.indexOf("<article class=\"run\" id=\"second\""), page.indexOf("</main>"));
+        assertFalse(section.contains("No faults") || section.contains("no operations"), section);
+        assertFalse(page.contains("<small>not checked</small>"));
+        assertTrue(page.contains("compared across 1 scenario<"));
+    }
+
+    @Test
+    void aRunDirectlyBelowTheRootIsListedAndDeleted() throws Exception {
+        Fixtures.leased(root.resolve("unpacked"), "copied", 6_000, 0, 0);
+        assertTrue(get("").body().contains("run/unpacked/report.html"));
+        assertEquals(303, delete("unpacked", token()).statusCode());
+        assertFalse(Files.exists(root.resolve("unpacked")));
+    }
+
+    @Test
     void aSuiteDirectlyBelowTheRootIsListedAndDeletedUnderAnyName() throws Exception {
         String name = "中文 a+b#c";
         assumeTrue("UTF-8".equals(System.getProperty("sun.jnu.encoding")));

@@ -95,10 +95,15 @@ public record Run(
         if (directory != null && Files.isRegularFile(directory.resolve(RecordedRun.WARNINGS))) {
             Files.readAllLines(directory.resolve(RecordedRun.WARNINGS)).forEach(line -> all.add("Warning: " + line));
         }
-        if (directory != null && !Files.isDirectory(directory)) {
+        if (directory != null && lacksFiles()) {
             new RecordedRun(directory).deletion().forEach(line -> all.add("Warning: " + line));
         }
         return all;
+    }
+
+    /** Whether only its suite tells of it, because it was deleted or never started. */
+    public boolean lacksFiles() {
+        return directory != null && !Files.isDirectory(directory);
     }
 
     /** Zero if the scenario has none that can be read. */

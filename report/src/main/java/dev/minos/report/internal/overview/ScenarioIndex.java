@@ -66,7 +66,9 @@ public record ScenarioIndex(List<RunOverview> runs) {
 
     private static Markup cell(@Nullable ModeResult mode, RunVerdict run) {
         if (mode == null) {
-            return Markup.of("<td class=\"cell\"><small>not checked</small></td>");
+            // Without any mode, its files may be gone.
+            String text = run.modes().isEmpty() ? "no result" : "not checked";
+            return Markup.of("<td class=\"cell\"><small>{}</small></td>", text);
         }
         ModeStatus finding = run.status(mode);
         String note = finding.kind().note();

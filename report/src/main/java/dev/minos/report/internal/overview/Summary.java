@@ -86,24 +86,24 @@ public final class Summary {
 
     /** As in the terminal, registers are not mixed with workloads whose modes also name scans and transactions. */
     private Markup comparison() {
-        List<RunOverview> registers = runs.stream()
-                .filter(run -> run.info().isOfRegisters())
-                // A scenario without files would pass for one of registers, the default workload.
-                .filter(run -> !run.info().started().isEmpty())
-                .toList();
-        List<RunOverview> compared = registers.isEmpty() ? runs : registers;
+        List<RunOverview> judged =
+                runs.stream().filter(run -> !run.judgement().modes().isEmpty()).toList();
+        List<RunOverview> registers =
+                judged.stream().filter(run -> run.info().isOfRegisters()).toList();
+        List<RunOverview> compared = registers.isEmpty() ? judged : registers;
+        if (compared.isEmpty()) {
+            return Markup.NONE;
+        }
         boolean areLevels = compared.stream()
                 .flatMap(run -> run.judgement().modes().stream())
                 .allMatch(mode -> mode.subject().level() != null);
-        return Markup.when(
-                !RunOverview.modes(compared).isEmpty(),
-                Markup.of(
-                        "<section id=\"read_modes\"><h2>{} compared{}{}</h2>{}{}</section>",
-                        areLevels ? "Isolation levels" : "Read modes",
-                        runs.size() == 1 ? "" : " across " + Formats.count(compared.size(), "scenario"),
-                        compared.size() < runs.size() ? " of registers" : "",
-                        new ModeComparison(compared).markup(),
-                        new AgeChart(compared).markup()));
+        return Markup.of(
+                "<section id=\"read_modes\"><h2>{} compared{}{}</h2>{}{}</section>",
+                areLevels ? "Isolation levels" : "Read modes",
+                runs.size() == 1 ? "" : " across " + Formats.count(compared.size(), "scenario"),
+                compared.size() < judged.size() ? " of registers" : "",
+                new ModeComparison(compared).markup(),
+                new AgeChart(compared).markup());
     }
 
     private List<RunOverview> losses() {

@@ -111,8 +111,12 @@ public final class RunSection {
 
     /** The parts that have content, after links to them. */
     private Markup body(Markup timeline, Markup messages) {
+        Markup findings = new FindingsSection(run.judgement(), warnings).markup();
+        if (run.lacksFiles()) {
+            return findings;
+        }
         Map<String, Markup> parts = new LinkedHashMap<>();
-        parts.put("Findings", new FindingsSection(run.judgement(), warnings).markup());
+        parts.put("Findings", findings);
         parts.put("Figures", figures());
         parts.put("Anomalies", new WhySection(run).markup());
         parts.put("Timeline", timeline);

@@ -69,7 +69,7 @@ public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> search
     public List<Entry> entries() throws IOException {
         List<Entry> entries = new ArrayList<>();
         for (Path name : directories(root)) {
-            if (searches.apply(name).isPresent() || RunDirectories.isSuite(name)) {
+            if (searches.apply(name).isPresent() || RunDirectories.isSuite(name) || RunDirectories.isRun(name)) {
                 add(entries, name);
             } else {
                 for (Path run : directories(name)) {
