@@ -100,7 +100,7 @@ public record SearchPage(SearchRecord search, Path home) {
                 <p>{}</p>{}
                 <p>Seen in {}, first after {}. It needs {}.</p>{}
                 <h3>Scenario: {}</h3>
-                <p>The faults of <a href="{}">the scenario</a>, and the command that runs it:</p>{}{}{}{}</section>
+                {}{}</section>
                 """,
                 number,
                 group.isOutdated() ? "Earlier finding" : group.isKnown() ? "Known finding" : "Finding",
@@ -115,11 +115,24 @@ public record SearchPage(SearchRecord search, Path home) {
                         !finding.details().settings().isEmpty(),
                         Markup.of("<p>Settings {}.</p>", Formats.visible(FindingText.settings(finding), 400))),
                 reproduction.text(),
-                link(located.directory(), reproduction.scenario()),
-                Markup.when(!reproduction.remark().isEmpty(), Markup.of("<p>Faults: {}.</p>", reproduction.remark())),
-                block(reproduction.shown()),
-                command(located.command()),
+                scenario(located),
                 nextSteps(group));
+    }
+
+    /** The journal has the faults even if the scenario's file is gone. */
+    private Markup scenario(LocatedFinding located) {
+        Entry.Reproduction reproduction = located.finding().reproduction();
+        List<Markup> faults = List.of(
+                Markup.when(!reproduction.remark().isEmpty(), Markup.of("<p>Faults: {}.</p>", reproduction.remark())),
+                block(reproduction.shown()));
+        if (!new File(located.directory().toFile(), reproduction.scenario()).exists()) {
+            return Markup.of("<p>The scenario's file is gone. These were its faults:</p>{}", faults);
+        }
+        return Markup.of(
+                "<p>The faults of <a href=\"{}\">the scenario</a>, and the command that runs it:</p>{}{}",
+                link(located.directory(), reproduction.scenario()),
+                faults,
+                command(located.command()));
     }
 
     private Markup nextSteps(FindingGroup group) {

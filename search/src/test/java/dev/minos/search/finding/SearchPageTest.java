@@ -48,6 +48,7 @@ final class SearchPageTest {
         String page = page(FINDING);
         assertTrue(page.contains("terminal &lt;text&gt;") && page.contains("files are gone"), page);
         assertFalse(page.contains("r/report.html") || page.contains("Crash points"), page);
+        assertFalse(page.contains("r/finding.yaml") || page.contains("command that runs it"), page);
     }
 
     @Test
