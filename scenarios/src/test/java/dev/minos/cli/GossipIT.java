@@ -151,9 +151,7 @@ final class GossipIT {
     void aBroadcastMustBeRepeatedAfterAPartition() throws IOException {
         test(
                 0,
-                "invents -w broadcast --node-count 3 --topology line --nemesis partition --limit max-latency=1m",
-                "Warning: ",
-                "which no operation had tried to add",
+                "plain -w broadcast --node-count 3 --topology line --nemesis partition --limit max-latency=1m",
                 "Limits met: max-latency",
                 "stable-latency: min");
         JsonNode verdict =
@@ -164,7 +162,7 @@ final class GossipIT {
         long operations = verdict.at("/modes/client/operations").asLong();
         assertEquals(
                 2 * operations + 12, verdict.at("/figures/clients-msg-count").asLong());
-        minos(0, "check " + latest(), "which no operation had tried to add");
+        minos(0, "check " + latest());
         minos(0, "report " + latest());
         String page = Files.readString(latest().resolve("report.html"));
         assertTrue(page.contains("<dt>stable-latency</dt>") && page.contains("<dt>messages per operation</dt>"));
@@ -173,6 +171,14 @@ final class GossipIT {
         test(1, "once -w broadcast --node-count 2 --nemesis partition", "lost-element");
         minos(1, "check " + latest(), "lost-element");
         test(1, "flat -w broadcast --node-count 1", "did not respond to topology with topology_ok: error 10");
+    }
+
+    @Test
+    @TakesLong
+    void anInventedElementIsNoPass() throws IOException {
+        test(2, "invents -w broadcast --node-count 2", "which no operation had tried to add");
+        minos(2, "check " + latest(), "which no operation had tried to add");
+        search(2, "-w broadcast --time 10s -- invents", "which no operation had tried to add");
     }
 
     @Test
@@ -190,6 +196,6 @@ final class GossipIT {
     void aSearchFindsTheFaultyNodesAndPassesACorrectOne() {
         search(1, "-w broadcast --topology total --faults partition --time 2m -- once", "lost-element");
         search(1, "-w unique-ids --faults kill --time 2m -- volatile", "duplicate-id");
-        search(0, "-w broadcast --time 40s -- invents", "warning  episode 1: ", "Nothing was found");
+        search(0, "-w broadcast --time 40s -- plain", "Nothing was found");
     }
 }
