@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -127,10 +126,10 @@ final class EventDetectionTest {
 
     @Test
     void aProcessThatIsSlowToAnswerHoldsUpNoStatus() {
-        AtomicReference<Recoveries> own = new AtomicReference<>();
+        List<Recoveries> own = new ArrayList<>();
         List<Boolean> locked = new ArrayList<>();
-        own.set(new Recoveries(log, () -> () -> 5, node -> locked.add(Thread.holdsLock(own.get()))));
-        isolateAndHeal(own.get());
+        own.add(new Recoveries(log, () -> () -> 5, node -> locked.add(Thread.holdsLock(own.get(0)))));
+        isolateAndHeal(own.get(0));
         assertEquals(List.of(false), locked);
     }
 
