@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
 import dev.minos.checker.Counterexample;
+import dev.minos.checker.Doubt;
 import dev.minos.checker.Engine;
 import dev.minos.checker.Invariants;
 import dev.minos.checker.KeyResult;
@@ -114,6 +115,20 @@ class CheckerTest {
         assertTrue(holds(history, Models.beginningByKey(Map.of("x", "b"), kv)));
         assertFalse(holds(history, Models.withNilRead(NilRead.ABSENT, kv)));
         assertNotNull(Models.independent(Models.named("multi-register")));
+    }
+
+    @Test
+    void aDoubtIsNamedAndDismissed() {
+        History withoutReads = History.builder().invoke(1, "write", "x", "a").ok(1).build();
+
+        CheckResult result = Linearizability.result(withoutReads, CheckOptions.defaults(), keys -> {});
+
+        assertEquals(Validity.UNKNOWN, result.validity());
+        Doubt.Kind kind = result.doubt().kind();
+        assertEquals(Doubt.Kind.NOTHING_OBSERVED, kind);
+        assertInstanceOf(
+                Verdict.Linearizable.class,
+                Linearizability.check(withoutReads, CheckOptions.defaults().ignoring(kind)));
     }
 
     @Test
