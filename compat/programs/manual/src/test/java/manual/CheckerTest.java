@@ -119,7 +119,8 @@ class CheckerTest {
 
     @Test
     void aDoubtIsNamedAndDismissed() {
-        History withoutReads = History.builder().invoke(1, "write", "x", "a").ok(1).build();
+        History withoutReads =
+                History.builder().invoke(1, "write", "x", "a").ok(1).build();
 
         CheckResult result = Linearizability.result(withoutReads, CheckOptions.defaults(), keys -> {});
 
