@@ -37,6 +37,33 @@ final class AddressChangeIT {
         }
     }
 
+    /** The last to join reads the member's first address in the log, and the members no longer show that it has moved. */
+    @Test
+    @TakesLong
+    void aMemberThatMovedAndWasReplacedIsReachedByALaterOne() throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, 1)) {
+            cluster.join("n2", "n1");
+            cluster.awaitJoined("n2");
+            cluster.join("n3", "n1");
+            cluster.awaitJoined("n3");
+            cluster.stop("n1");
+            cluster.node("n1").move();
+            cluster.launchAlone("n1");
+            assertAllServe(cluster);
+            cluster.makeLeader("n2");
+            cluster.change("/remove", "{\"id\":\"n1\"}");
+            assertEquals(0, cluster.awaitExit("n1"));
+            DataFiles.delete(cluster.data("n1"));
+            for (String id : List.of("n1", "n4")) {
+                cluster.join(id, "n2");
+                cluster.awaitJoined(id);
+                assertAllServe(cluster);
+            }
+            cluster.makeLeader("n4");
+            assertAllServe(cluster);
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"--groups=1", "--groups=2", "--listeners=n3"})
     @TakesLong

@@ -25,7 +25,11 @@ import org.jspecify.annotations.Nullable;
  * replace it, so this wraps its private factory of connections.
  */
 public final class AddressTracker extends Chore {
+    /** The members' present addresses. */
+    private final Map<RaftPeerId, String> present = new ConcurrentHashMap<>();
+    /** The address of each connection, unless it was made before this tracker. */
     private final Map<RaftPeerId, String> dialed = new ConcurrentHashMap<>();
+
     private final PeerProxyMap<?> connections;
     private final KvGroup group;
     private final PeerAddresses addresses;
@@ -40,9 +44,11 @@ public final class AddressTracker extends Chore {
         this.addresses = addresses;
         this.tls = tls;
         var plain = (CheckedFunction<RaftPeer, Object, IOException>) Internals.field(connections, "createProxy");
-        CheckedFunction<RaftPeer, Object, IOException> redirected = peer -> plain.apply(RaftPeer.newBuilder(peer)
-                .setAddress(dialed.getOrDefault(peer.getId(), peer.getAddress()))
-                .build());
+        CheckedFunction<RaftPeer, Object, IOException> redirected = peer -> {
+            String address = present.getOrDefault(peer.getId(), peer.getAddress());
+            dialed.put(peer.getId(), address);
+            return plain.apply(RaftPeer.newBuilder(peer).setAddress(address).build());
+        };
         Internals.set(connections, "createProxy", redirected);
     }
 
@@ -69,7 +75,11 @@ public final class AddressTracker extends Chore {
                     addresses.lookFor(peer, tls);
                 }
                 String address = addresses.raft(peer);
-                if (PeerAddresses.hasMoved(peer) && !address.equals(dialed.put(peer.getId(), address))) {
+                present.put(peer.getId(), address);
+                String used = dialed.get(peer.getId());
+                // A member that has been replaced no longer shows that it has moved, but the log has its first address.
+                if (used == null ? PeerAddresses.hasMoved(peer) : !used.equals(address)) {
+                    dialed.put(peer.getId(), address);
                     connections.resetProxy(peer.getId());
                 }
             }
