@@ -22,6 +22,7 @@ import dev.minos.kv.raft.task.FastFailover;
 import dev.minos.kv.raft.task.FirstElectionBackoff;
 import dev.minos.kv.raft.task.IdentityAgreement;
 import dev.minos.kv.raft.task.NodeChecks;
+import dev.minos.kv.raft.task.PeerConnections;
 import dev.minos.kv.raft.task.Reclaimer;
 import dev.minos.kv.raft.task.Scrubber;
 import dev.minos.kv.raft.task.Watchdog;
@@ -124,6 +125,7 @@ public final class RaftNode implements AutoCloseable {
                 ObservedGrpc.parameters(observers, settings, service),
                 machines);
         try {
+            PeerConnections connections = new PeerConnections(server);
             // Before any group has read the addresses that are in its log: Ratis keeps the first that it hears for a
             // peer, and here that is our view.
             server.getServerRpc().addRaftPeers(others(self, peers));
@@ -149,7 +151,7 @@ public final class RaftNode implements AutoCloseable {
             if (identity.record().backup() == null) {
                 observers.onForeignCall(new NewFounder(groups, isFirstStart, ending));
             }
-            return new RaftNode(settings, self, keys, server, memory, groups, observers, candidacies);
+            return new RaftNode(settings, self, keys, server, connections, memory, groups, observers, candidacies);
         } catch (IOException | RuntimeException e) {
             try (memory) {
                 server.close();
@@ -234,6 +236,7 @@ public final class RaftNode implements AutoCloseable {
             Peer self,
             KeyGroups keys,
             RaftServer server,
+            PeerConnections connections,
             StoreMemory memory,
             List<KvGroup> groups,
             Observers observers,
@@ -249,7 +252,7 @@ public final class RaftNode implements AutoCloseable {
         this.agreement = new IdentityAgreement(this.groups, identity, observers.gate(), ending);
         this.chores = List.of(
                 agreement,
-                new AddressTracker(server, groups.get(0), addresses(), settings.tls()),
+                new AddressTracker(connections, groups.get(0), addresses(), settings.tls()),
                 new DiskRecorder(
                         this.groups,
                         identity,

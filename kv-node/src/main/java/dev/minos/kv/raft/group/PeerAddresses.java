@@ -67,10 +67,6 @@ public final class PeerAddresses {
                 .build();
     }
 
-    public static boolean hasMoved(RaftPeer peer) {
-        return former(peer).size() > 1;
-    }
-
     private static List<String> former(RaftPeer peer) {
         return List.of(Objects.requireNonNullElse(peer.getAdminAddress(), "").split(","));
     }

@@ -1,0 +1,52 @@
+package dev.minos.kv.raft.task;
+
+import dev.minos.kv.cluster.StampingRpc;
+import dev.minos.kv.support.Internals;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.PeerProxyMap;
+import org.apache.ratis.util.function.CheckedFunction;
+
+/**
+ * A server's connections to the members. Ratis keeps the first address of an id for good and has no API to replace it, so
+ * this wraps its private factory of connections. Any thread may call it.
+ */
+public final class PeerConnections {
+    /** The members' present addresses. */
+    private final Map<RaftPeerId, String> present = new ConcurrentHashMap<>();
+    /** The address of each connection. */
+    private final Map<RaftPeerId, String> dialed = new ConcurrentHashMap<>();
+
+    private final PeerProxyMap<?> connections;
+
+    /** The server must not have started, so that it has no connection whose address is unknown. */
+    public PeerConnections(RaftServer server) {
+        this(((GrpcServicesImpl) ((StampingRpc) server.getServerRpc()).grpc()).getProxies());
+    }
+
+    @SuppressWarnings("unchecked") // The type of the field.
+    PeerConnections(PeerProxyMap<?> connections) {
+        this.connections = connections;
+        var plain = (CheckedFunction<RaftPeer, Object, IOException>) Internals.field(connections, "createProxy");
+        CheckedFunction<RaftPeer, Object, IOException> redirected = peer -> {
+            String address = present.getOrDefault(peer.getId(), peer.getAddress());
+            dialed.put(peer.getId(), address);
+            return plain.apply(RaftPeer.newBuilder(peer).setAddress(address).build());
+        };
+        Internals.set(connections, "createProxy", redirected);
+    }
+
+    /** Reaches the member at this address from now on, and closes a connection to any other. */
+    void use(RaftPeerId member, String address) {
+        present.put(member, address);
+        String used = dialed.get(member);
+        if (used != null && !used.equals(address) && dialed.remove(member, used)) {
+            connections.resetProxy(member);
+        }
+    }
+}
