@@ -280,6 +280,18 @@ class TimelinePageIT {
     }
 
     @Test
+    @TakesLong
+    void keysWithOneLabelAreNumbered() throws IOException {
+        List<Object> steps = List.of(List.of("w", "a ", 1), List.of("w", "a␣", 1));
+        open(new RunFixture(directory, "txn")
+                .verdict("expected", "")
+                .op(new Op(0, "txn", null, steps, null, "n1", MS, 2 * MS, "ok"))
+                .write());
+        List<?> keys = (List<?>) texts("[name=key] option");
+        assertEquals(Set.of("a␣ (1)", "a␣ [2] (1)"), Set.copyOf(keys.subList(1, keys.size())));
+    }
+
+    @Test
     void markupInKeysAndValuesIsText() throws IOException {
         open(Fixtures.hostile(directory));
         browser.find(".timeline [name=find]").sendKeys("<img", Keys.ENTER);

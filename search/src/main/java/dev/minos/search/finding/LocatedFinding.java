@@ -1,6 +1,7 @@
 package dev.minos.search.finding;
 
 import dev.minos.scenario.internal.shrink.ReplayLine;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -14,6 +15,11 @@ public record LocatedFinding(Entry.Finding finding, Path directory) {
 
     public Path scenario() {
         return directory.resolve(finding.reproduction().scenario());
+    }
+
+    /** Whether the search still has this file. A name from a journal need not be a valid path here. */
+    boolean has(String file) {
+        return new File(directory.toFile(), file).exists();
     }
 
     /** The command that runs its scenario from where the files are now, as after a download. */

@@ -125,7 +125,7 @@ public record SearchPage(SearchRecord search, Path home) {
         List<Markup> faults = List.of(
                 Markup.when(!reproduction.remark().isEmpty(), Markup.of("<p>Faults: {}.</p>", reproduction.remark())),
                 block(reproduction.shown()));
-        if (!new File(located.directory().toFile(), reproduction.scenario()).exists()) {
+        if (!located.has(reproduction.scenario())) {
             return Markup.of("<p>The scenario's file is gone. These were its faults:</p>{}", faults);
         }
         return Markup.of(
@@ -138,7 +138,7 @@ public record SearchPage(SearchRecord search, Path home) {
     private Markup nextSteps(FindingGroup group) {
         LocatedFinding first = group.episodes().get(0);
         String run = first.finding().run();
-        if (!new File(first.directory().toFile(), run + "/" + FindingText.SUMMARY).exists()) {
+        if (!first.has(run + "/" + FindingText.SUMMARY)) {
             return Markup.NONE;
         }
         return Markup.of(

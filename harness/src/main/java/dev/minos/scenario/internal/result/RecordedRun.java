@@ -120,6 +120,17 @@ public final class RecordedRun {
         return !verdict.isMissingNode();
     }
 
+    /** Whether the run has a directory. Otherwise only its suite tells of it. */
+    public boolean exists() {
+        return exists;
+    }
+
+    /** The warnings of the preflight, or of the {@linkplain #deletion deletion}. */
+    public List<String> warnings() throws IOException {
+        Path file = directory.path().resolve(WARNINGS);
+        return Files.isRegularFile(file) ? Files.readAllLines(file) : deletion();
+    }
+
     /** What to tell a reader if the run's directory was deleted. An unknown scenario may never have had one. */
     public List<String> deletion() {
         return exists || stored.conclusion() == Conclusion.UNKNOWN

@@ -25,7 +25,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -34,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One run as its files tell it.
  *
- * @param storedMeasures those of a mode in {@code verdict.json}
+ * @param recorded null for a history without a run
  * @param directory null for a history without a run
  * @param startNanos when the first client asked; before that the cluster was started
  * @param endNanos the last moment that any file knows of
@@ -43,7 +42,7 @@ public record Run(
         String anchor,
         RunInfo info,
         RunVerdict judgement,
-        Function<String, JsonNode> storedMeasures,
+        @Nullable RecordedRun recorded,
         List<FaultWindow> faults,
         List<NodeTrack> tracks,
         @Nullable Path directory,
@@ -77,7 +76,7 @@ public record Run(
                 anchor(info.scenario()),
                 info,
                 verdict(recorded, history, source),
-                recorded::measures,
+                recorded,
                 FaultWindow.read(directory.resolve("faults.jsonl"), end),
                 tracks,
                 directory,
@@ -92,18 +91,15 @@ public record Run(
     /** The warnings of the preflight and of the checks, a sentence each. */
     public List<String> warnings() throws IOException {
         List<String> all = new ArrayList<>(judgement.warnings());
-        if (directory != null && Files.isRegularFile(directory.resolve(RecordedRun.WARNINGS))) {
-            Files.readAllLines(directory.resolve(RecordedRun.WARNINGS)).forEach(line -> all.add("Warning: " + line));
-        }
-        if (directory != null && lacksFiles()) {
-            new RecordedRun(directory).deletion().forEach(line -> all.add("Warning: " + line));
+        if (recorded != null) {
+            recorded.warnings().forEach(line -> all.add("Warning: " + line));
         }
         return all;
     }
 
     /** Whether only its suite tells of it, because it was deleted or never started. */
     public boolean lacksFiles() {
-        return directory != null && !Files.isDirectory(directory);
+        return recorded != null && !recorded.exists();
     }
 
     /** Zero if the scenario has none that can be read. */
@@ -137,7 +133,7 @@ public record Run(
                 anchor,
                 RunInfo.named(anchor),
                 judgement,
-                mode -> MissingNode.getInstance(),
+                null,
                 List.of(),
                 List.of(),
                 null,
@@ -158,7 +154,7 @@ public record Run(
     public JsonNode measures(ModeResult mode) {
         ModeConsistency measured = mode.measures();
         if (measured == null) {
-            return storedMeasures.apply(mode.mode());
+            return recorded == null ? MissingNode.getInstance() : recorded.measures(mode.mode());
         }
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         MeasuresJson.write(json, measured);
