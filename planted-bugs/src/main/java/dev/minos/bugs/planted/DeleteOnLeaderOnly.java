@@ -28,7 +28,9 @@ public final class DeleteOnLeaderOnly extends PlantedBug {
         LogEntryProto entry = transaction.getLogEntry();
         try {
             byte[] command = entry.getStateMachineLogEntry().getLogData().toByteArray();
-            boolean deletes = CommandCodec.decode(command) instanceof Command.Write write
+            // A large entry comes without its data, which the node reads from the log later.
+            boolean deletes = command.length > 0
+                    && CommandCodec.decode(command) instanceof Command.Write write
                     && write.changes().get(0).value() == null;
             if (!deletes) {
                 return transaction;
