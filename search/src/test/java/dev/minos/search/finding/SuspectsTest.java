@@ -4,10 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.record.Clause;
+import dev.minos.scenario.internal.verdict.Note;
+import dev.minos.scenario.internal.verdict.Notes;
+import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,5 +46,31 @@ final class SuspectsTest {
                 suspects.lines().get(10).startsWith("  Of 4 episodes without a verdict for the reason 'no-recovery'"));
         String command = suspects.lines().get(1);
         assertTrue(command.contains("minos run") && command.contains("episode-1/scenario.yaml"), command);
+    }
+
+    @Test
+    void aWarningIsToldOnceWhateverItsNumbers() {
+        Scenario scenario = ScenarioFile.parse("episode.yaml", """
+                name: episode
+                description: A test.
+                nodes: 1
+                workload: {keys: 1, clients: [{count: 1, mix: {write: 1, consistent-read: 1}}]}
+                time: 2s
+                expect: {consistent: linearizable}
+                """);
+        List<String> told = new ArrayList<>();
+        List<Clause> facts = List.of(
+                Clause.Kind.PROCESS_DIED.saying("process 17 died"),
+                Clause.Kind.PROCESS_DIED.saying("process 204 died"),
+                Clause.Kind.TOO_FEW_READS.saying("too few reads"),
+                Clause.Kind.OUTSIDE_FILES.saying("a file is outside"));
+        for (int number = 0; number < facts.size(); number++) {
+            Notes notes = Notes.of(Note.Effect.FACT.of(facts.get(number)));
+            suspects.warn(
+                    number,
+                    new RunResultBuilder(scenario, directory).notes(notes).build(),
+                    told::add);
+        }
+        assertEquals(List.of("warning  episode 0: process 17 died", "warning  episode 3: a file is outside"), told);
     }
 }
