@@ -64,6 +64,36 @@ final class AddressChangeIT {
         }
     }
 
+    /** Its first address stays in the log, and in the {@code --peers} of every node that is not restarted without them. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @TakesLong
+    void aMemberThatMovedIsReplacedAtItsNewAddresses(boolean leaderKeepsPeers) throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, 3)) {
+            assertAllServe(cluster);
+            cluster.stop("n3");
+            cluster.node("n3").move();
+            cluster.launchAlone("n3");
+            assertAllServe(cluster);
+            cluster.makeLeader("n1");
+            cluster.change("/remove", "{\"id\":\"n3\"}");
+            assertEquals(0, cluster.awaitExit("n3"));
+            DataFiles.delete(cluster.data("n3"));
+            if (!leaderKeepsPeers) {
+                cluster.stop("n1");
+                cluster.launchAlone("n1");
+                cluster.awaitHealthy("n1");
+                cluster.makeLeader("n1");
+            }
+            cluster.join("n3", "n1");
+            cluster.awaitJoined("n3");
+            for (String leader : List.of("n3", "n2")) {
+                cluster.makeLeader(leader);
+                assertAllServe(cluster);
+            }
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"--groups=1", "--groups=2", "--listeners=n3"})
     @TakesLong

@@ -136,7 +136,7 @@ public final class Membership {
             return refused(division.getId() + " has no address that other hosts can connect to; restart it with"
                     + " --advertise-http and --advertise-raft");
         }
-        Join join = new Join(peer, joins);
+        Join join = new Join(peer, joins.addresses().raftOfJoining(added, current), joins);
         lastJoin = join;
         join.start(
                 (complete, disk) -> change(

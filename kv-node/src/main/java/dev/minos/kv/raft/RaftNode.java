@@ -22,11 +22,11 @@ import dev.minos.kv.raft.task.FastFailover;
 import dev.minos.kv.raft.task.FirstElectionBackoff;
 import dev.minos.kv.raft.task.IdentityAgreement;
 import dev.minos.kv.raft.task.NodeChecks;
-import dev.minos.kv.raft.task.PeerConnections;
 import dev.minos.kv.raft.task.Reclaimer;
 import dev.minos.kv.raft.task.Scrubber;
 import dev.minos.kv.raft.task.Watchdog;
 import dev.minos.kv.raft.transport.Observers;
+import dev.minos.kv.raft.transport.PeerConnections;
 import dev.minos.kv.store.StoreMemory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -145,6 +145,7 @@ public final class RaftNode implements AutoCloseable {
                                 observers.gate(),
                                 observers.of(entry.getKey()).joining(),
                                 addresses,
+                                connections,
                                 settings.tls()),
                         executor));
             }

@@ -1,6 +1,7 @@
 package dev.minos.kv.raft.group;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -51,12 +52,15 @@ public record Conf(List<RaftPeer> voters, List<RaftPeer> listeners) {
     }
 
     private List<RaftPeer> with(List<RaftPeer> peers, RaftPeer added) {
-        return Stream.concat(peers.stream(), Stream.of(ranked(added, 0))).toList();
+        return Stream.concat(peers.stream(), Stream.of(ranked(PeerAddresses.inheriting(added, all()), 0)))
+                .toList();
     }
 
-    private static List<RaftPeer> without(List<RaftPeer> peers, String id) {
+    private List<RaftPeer> without(List<RaftPeer> peers, String id) {
+        Predicate<RaftPeer> leaves = peer -> peer.getId().toString().equals(id);
         return peers.stream()
-                .filter(peer -> !peer.getId().toString().equals(id))
+                .filter(leaves.negate())
+                .map(peer -> PeerAddresses.inheriting(peer, all().filter(leaves)))
                 .toList();
     }
 }

@@ -13,10 +13,10 @@ import dev.minos.kv.raft.Membership;
 import dev.minos.kv.raft.Peer;
 import dev.minos.kv.raft.transport.Appenders;
 import dev.minos.kv.raft.transport.NodeAppender;
+import dev.minos.kv.raft.transport.PeerConnections;
 import dev.minos.kv.security.Tls;
 import dev.minos.kv.support.Daemons;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,6 +43,7 @@ public final class Join {
     private static final long POLL_MILLIS = 100;
 
     private final Peer peer;
+    private final String address;
     private final Context context;
     private final CompletableFuture<Void> result = new CompletableFuture<>();
     private final long beganNanos = System.nanoTime();
@@ -54,6 +56,7 @@ public final class Join {
             FormatGate gate,
             Appenders appenders,
             PeerAddresses addresses,
+            PeerConnections connections,
             @Nullable Tls tls) {}
 
     /** Asks Ratis to add the node. */
@@ -62,8 +65,10 @@ public final class Join {
         CompletableFuture<Void> add(Peer peer, @Nullable String disk);
     }
 
-    public Join(Peer peer, Context context) {
+    /** @param address where the leader reaches the node's Raft server, as host:port */
+    public Join(Peer peer, String address, Context context) {
         this.peer = peer;
+        this.address = address;
         this.context = context;
     }
 
@@ -137,16 +142,15 @@ public final class Join {
     }
 
     private Optional<NodeDescription> contact() throws InterruptedException {
-        InetSocketAddress address = context.addresses().raftOr(peer);
         while (true) {
             try {
-                return NodeProbe.ask(address, context.tls());
+                return NodeProbe.ask(Peer.address(address), context.tls());
             } catch (IOException e) {
                 if (cancelled || System.nanoTime() - beganNanos > CONTACT_TIMEOUT.toNanos()) {
-                    String origin = address.equals(peer.raft())
+                    String origin = address.equals(Peer.hostAndPort(peer.raft()))
                             ? ""
                             : ", which the leader's --peers name for this id (use that address, or a new id)";
-                    throw failed("no node responds at " + Peer.hostAndPort(address) + origin + ": " + e.getMessage());
+                    throw failed("no node responds at " + address + origin + ": " + e.getMessage());
                 }
                 Thread.sleep(POLL_MILLIS);
             }
@@ -178,6 +182,7 @@ public final class Join {
             throw failed("it was cancelled");
         }
         context.appenders().remove(peer.id());
+        context.connections().use(RaftPeerId.valueOf(peer.id()), address);
         phase = Phase.CATCHING_UP;
         CompletableFuture<Void> changed = addition.get();
         try {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -18,10 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The members' addresses. Those in {@code --peers} override the Raft configuration, unless the member has moved away from
- * them. The configuration keeps a member's former addresses in its otherwise unused admin address. Any thread.
+ * them. The configuration keeps a member's former addresses in its otherwise unused admin address, together with those that it
+ * has {@linkplain #inheriting inherited}. Any thread.
  */
 public final class PeerAddresses {
-    private static final int MOST_FORMER = 16;
+    private static final int MOST_FORMER = 64;
 
     /** By member, its former addresses when it was found at one of them; its next move outdates the entry. */
     private final Map<String, String> returned = new ConcurrentHashMap<>();
@@ -55,16 +57,31 @@ public final class PeerAddresses {
 
     /** A member with new addresses; it keeps its HTTP address unless one is given. */
     public static RaftPeer moved(RaftPeer from, Peer to) {
-        List<String> former = new ArrayList<>(former(from));
-        former.addAll(List.of(from.getAddress(), Objects.requireNonNullElse(from.getDataStreamAddress(), "")));
+        Stream<String> left = Stream.of(from.getAddress(), Objects.requireNonNullElse(from.getDataStreamAddress(), ""));
+        return withFormer(from, Stream.concat(former(from).stream(), left).toList())
+                .setAddress(Peer.hostAndPort(to.raft()))
+                .setDataStreamAddress(to.http() == null ? from.getDataStreamAddress() : Peer.hostAndPort(to.http()))
+                .build();
+    }
+
+    /**
+     * A member that also has the former addresses of others. They pass from a removed member to the rest, and from those to a
+     * new one, so that {@code --peers} stays outdated for a member that has moved and is then replaced.
+     */
+    static RaftPeer inheriting(RaftPeer heir, Stream<RaftPeer> others) {
+        List<String> all = Stream.concat(Stream.of(heir), others)
+                .flatMap(peer -> former(peer).stream())
+                .distinct()
+                .toList();
+        return former(heir).containsAll(all) ? heir : withFormer(heir, all).build();
+    }
+
+    private static RaftPeer.Builder withFormer(RaftPeer peer, List<String> addresses) {
+        List<String> former = new ArrayList<>(addresses);
         while (former.size() > MOST_FORMER) {
             former.remove(MOST_FORMER / 2); // A list of peers most likely has the first or a recent one.
         }
-        return RaftPeer.newBuilder(from)
-                .setAddress(Peer.hostAndPort(to.raft()))
-                .setDataStreamAddress(to.http() == null ? from.getDataStreamAddress() : Peer.hostAndPort(to.http()))
-                .setAdminAddress(String.join(",", former))
-                .build();
+        return RaftPeer.newBuilder(peer).setAdminAddress(String.join(",", former));
     }
 
     private static List<String> former(RaftPeer peer) {
@@ -106,9 +123,9 @@ public final class PeerAddresses {
         return peer != null ? Peer.address(raft(peer)) : known == null ? null : known.raft();
     }
 
-    /** Where this node reaches the Raft server of a node that is not a member yet. */
-    InetSocketAddress raftOr(Peer joining) {
-        return peers.getOrDefault(joining.id(), joining).raft();
+    /** Where this node reaches the Raft server of a node that is not a member yet, as host:port. */
+    public String raftOfJoining(RaftPeer joining, Conf members) {
+        return raft(inheriting(joining, members.all()));
     }
 
     /** Where clients reach a member, as host:port; null when unknown. */

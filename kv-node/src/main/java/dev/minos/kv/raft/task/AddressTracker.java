@@ -3,6 +3,7 @@ package dev.minos.kv.raft.task;
 import dev.minos.kv.raft.Chore;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.group.PeerAddresses;
+import dev.minos.kv.raft.transport.PeerConnections;
 import dev.minos.kv.security.Tls;
 import java.time.Duration;
 import java.util.List;

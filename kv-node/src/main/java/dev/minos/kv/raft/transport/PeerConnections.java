@@ -1,4 +1,4 @@
-package dev.minos.kv.raft.task;
+package dev.minos.kv.raft.transport;
 
 import dev.minos.kv.cluster.StampingRpc;
 import dev.minos.kv.support.Internals;
@@ -42,7 +42,7 @@ public final class PeerConnections {
     }
 
     /** Reaches the member at this address from now on, and closes a connection to any other. */
-    void use(RaftPeerId member, String address) {
+    public void use(RaftPeerId member, String address) {
         present.put(member, address);
         String used = dialed.get(member);
         if (used != null && !used.equals(address) && dialed.remove(member, used)) {

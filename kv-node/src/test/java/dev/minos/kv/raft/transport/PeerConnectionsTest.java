@@ -1,4 +1,4 @@
-package dev.minos.kv.raft.task;
+package dev.minos.kv.raft.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
