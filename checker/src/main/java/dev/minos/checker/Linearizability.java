@@ -1,29 +1,18 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.Engines;
 import dev.minos.checker.internal.dispatch.CheckRun;
-import dev.minos.checker.internal.dispatch.InvariantCheck;
 import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
-import dev.minos.checker.internal.dispatch.KnossosCheck;
 import dev.minos.checker.internal.dispatch.ModelCheck;
-import dev.minos.checker.internal.dispatch.RegisterCheck;
-import dev.minos.checker.internal.dispatch.Verdicts;
 import dev.minos.checker.internal.doubt.Doubts;
 import dev.minos.checker.internal.doubt.Doubts.Guarantee;
 import dev.minos.checker.internal.model.ConfiguredModel;
-import dev.minos.checker.internal.model.InvariantModel;
-import dev.minos.checker.internal.model.ModelInput;
-import dev.minos.checker.internal.model.MultiRegisterModel;
-import dev.minos.checker.internal.model.SetDuplicates;
 import dev.minos.history.History;
-import dev.minos.history.Operation;
-import dev.minos.history.Outcome;
-import dev.minos.history.Values;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
 
 /**
  * Checks whether a history is linearizable.
@@ -96,13 +85,11 @@ public final class Linearizability {
         boolean compares = options.engine().needsKnossos() || options.engine() == Engine.ALL;
         CheckRun run = new CheckRun(compares ? options.withGracePeriod(null) : options, start, keysDone);
         requireFittingEngine(options);
-        if (ConfiguredModel.of(options.model()).base() instanceof InvariantModel<?> model) {
-            return InvariantCheck.of(model.invariant(), history, options).result(run);
-        }
-        List<KeyResult> keys = Models.register(options.model())
-                ? registers(history, run)
-                : ModelCheck.check(options.model(), history, run);
-        return CheckResult.of(Verdicts.of(keys, System.nanoTime() - start, "linearizable"));
+        return engines(options).check(history, run);
+    }
+
+    private static Engines engines(CheckOptions options) {
+        return ConfiguredModel.of(options.model()).engines();
     }
 
     private static void requireFittingEngine(CheckOptions options) {
@@ -114,7 +101,7 @@ public final class Linearizability {
 
     /** What the model allows but may surprise, for {@link CheckResult#withWarning}: a read of a set holds an element twice. */
     public static List<String> warnings(History history, CheckOptions options) {
-        return SetDuplicates.warnings(history, options.model());
+        return engines(options).warnings(history);
     }
 
     /**
@@ -124,54 +111,6 @@ public final class Linearizability {
      * @throws IllegalArgumentException if an operation is malformed for the model
      */
     public static boolean isVacuous(History history, CheckOptions options) {
-        ConfiguredModel<?> model = ConfiguredModel.of(options.model());
-        IntStream operations = IntStream.range(0, history.size());
-        if (model.base() instanceof MultiRegisterModel registers) {
-            return operations.noneMatch(op -> registers.readsAnything(history.operation(op)));
-        }
-        if (model.base() instanceof InvariantModel<?> weaker) {
-            return operations.noneMatch(op -> history.f(op).equals(Operation.READ)
-                    ? isRead(history, op, model.nilRead())
-                    : history.outcome(op) == Outcome.OK && weaker.invariant().observes(history.f(op)));
-        }
-        if (!Models.all().contains(model.base())) {
-            // Only a custom model knows which of its operations tell anything.
-            return operations
-                    .mapToObj(new ModelInput(model, history)::get)
-                    .noneMatch(op -> op.outcome() == Outcome.OK
-                            ? !model.ignores(op)
-                            : op.outcome() == Outcome.FAIL && model.constrains(op));
-        }
-        if (operations.anyMatch(op -> isRead(history, op, model.nilRead()) || isRefusal(history, op, options))) {
-            return false;
-        }
-        return !history.select(op ->
-                        history.outcome(op) == Outcome.OK && !history.f(op).equals(Operation.READ))
-                .hasWitness();
-    }
-
-    private static boolean isRead(History history, int op, NilRead nilRead) {
-        return history.outcome(op) == Outcome.OK
-                && history.f(op).equals(Operation.READ)
-                && (nilRead == NilRead.ABSENT || history.result(op) != Values.NULL);
-    }
-
-    private static boolean isRefusal(History history, int op, CheckOptions options) {
-        return switch (options.failedCas()) {
-            case MISMATCH -> history.refused(op);
-            case OBSERVE -> history.outcome(op) == Outcome.FAIL && history.f(op).equals(Operation.CAS);
-            case IGNORE -> false;
-        };
-    }
-
-    private static List<KeyResult> registers(History history, CheckRun run) {
-        CheckOptions options = run.options();
-        if (options.engine().needsKnossos()) {
-            return KnossosCheck.check(history, run);
-        }
-        List<KeyResult> keys = RegisterCheck.check(history, run);
-        return options.engine() == Engine.ALL
-                ? KnossosCheck.compare(history, run.options(), run.startNanos(), keys)
-                : keys;
+        return engines(options).isVacuous(history, options);
     }
 }

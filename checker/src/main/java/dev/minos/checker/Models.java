@@ -1,6 +1,6 @@
 package dev.minos.checker;
 
-import dev.minos.checker.internal.invariant.CounterBounds;
+import dev.minos.checker.internal.CounterEngines;
 import dev.minos.checker.internal.invariant.FinalSet;
 import dev.minos.checker.internal.jepsen.FinalCounter;
 import dev.minos.checker.internal.jepsen.FullSet;
@@ -40,7 +40,7 @@ public final class Models {
             new MultiRegisterModel());
 
     private static final List<Model<?>> INVARIANTS = List.of(
-            new InvariantModel<>("counter-bounds", new CounterModel(), new CounterBounds()),
+            new CounterEngines().bounds(),
             new InvariantModel<>("set-final", new SetModel(), new FinalSet()),
             new InvariantModel<>("total-queue", new QueueModel(), new TotalQueue()),
             new InvariantModel<>("set-full", new SetModel(), new FullSet()),

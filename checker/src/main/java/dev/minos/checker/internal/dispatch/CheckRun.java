@@ -1,7 +1,10 @@
 package dev.minos.checker.internal.dispatch;
 
 import dev.minos.checker.CheckOptions;
+import dev.minos.checker.CheckResult;
 import dev.minos.checker.Engine;
+import dev.minos.checker.KeyResult;
+import java.util.List;
 import java.util.function.IntConsumer;
 
 /**
@@ -13,6 +16,11 @@ import java.util.function.IntConsumer;
 public record CheckRun(CheckOptions options, long startNanos, IntConsumer keysDone) {
     CheckRun withEngine(Engine engine) {
         return new CheckRun(options.withEngine(engine), startNanos, keysDone);
+    }
+
+    /** The result of a check of linearizability that has decided these keys. */
+    public CheckResult result(List<KeyResult> keys) {
+        return CheckResult.of(Verdicts.of(keys, System.nanoTime() - startNanos, "linearizable"));
     }
 
     long deadlineNanos() {

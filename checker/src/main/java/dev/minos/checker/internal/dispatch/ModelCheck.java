@@ -7,24 +7,17 @@ import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;
+import dev.minos.checker.internal.Engines;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
 import dev.minos.checker.internal.generic.ModelCounterexample;
 import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.generic.ModelProof;
 import dev.minos.checker.internal.generic.ModelSearch;
-import dev.minos.checker.internal.generic.QueuePrecedence;
 import dev.minos.checker.internal.generic.ResumedModel;
-import dev.minos.checker.internal.generic.SetPrecedence;
-import dev.minos.checker.internal.invariant.CounterBounds;
-import dev.minos.checker.internal.model.AppendModel;
 import dev.minos.checker.internal.model.ConfiguredModel;
-import dev.minos.checker.internal.model.CounterModel;
-import dev.minos.checker.internal.model.Drains;
+import dev.minos.checker.internal.model.InvariantModel;
 import dev.minos.checker.internal.model.ModelInput;
-import dev.minos.checker.internal.model.MultiRegisterModel;
-import dev.minos.checker.internal.model.QueueModel;
-import dev.minos.checker.internal.model.SetModel;
 import dev.minos.checker.internal.monitor.Monitors;
 import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.normal.Finding.Answer;
@@ -43,8 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides the keys of a history of a model given by steps. One thread. */
@@ -53,14 +46,12 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
     private static final String ENGINE = "search";
     private static final String MONITOR = "monitor";
     private static final long STEPS = 200_000;
-    /** The search explains a shorter counter history better than the bounds do. */
-    private static final int LONG_COUNTER = 64;
-    /** Up to this size the search may find a minimal proof for a queue with repeated elements. */
-    private static final int SHORT_QUEUE = 40;
+    /** The search explains a shorter history better than the bounds of its model do. */
+    private static final int LONG = 64;
+    /** Up to this size the search may find a minimal proof where a monitor has none. */
+    private static final int SHORT = 40;
 
-    private static final long SHORT_QUEUE_STEPS = 20_000;
-    /** Up to this size the search is quick, and its counterexample shows the source of every read. */
-    private static final int FEW_TRANSACTIONS = 16;
+    private static final long SHORT_STEPS = 20_000;
 
     public static <S> List<KeyResult> check(Model<S> model, History history, CheckRun run) {
         refuseUnnumberedClients(history);
@@ -114,17 +105,14 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
             return passed;
         }
         Set<Integer> used = witness.stream().map(history::invoked).collect(Collectors.toSet());
-        List<Operation> operations = operations(part, false, budget);
+        List<Operation> operations = operations(part, budget);
         operations.removeIf(op -> op.outcome() == Outcome.INFO && !used.contains(op.invoked()));
         Key key = new Key(part, operations, budget, new Stopwatch(System::nanoTime));
         int[][] predecessors = ties.predecessors(
                 key.whole.operations.stream().mapToInt(Operation::invoked).toArray(),
                 key.whole.operations.stream().mapToInt(Operation::completed).toArray());
-        if (key.ofKey.initial() instanceof QueueModel.State queue) {
-            predecessors = QueuePrecedence.of(key.whole, queue, predecessors, budget.withSteps(Long.MAX_VALUE));
-        } else if (ConfiguredModel.of(model).base() instanceof SetModel) {
-            predecessors = SetPrecedence.of(key.whole, predecessors, budget.withSteps(Long.MAX_VALUE));
-        }
+        predecessors =
+                engines().precedence(key.whole, key.ofKey.initial(), predecessors, budget.withSteps(Long.MAX_VALUE));
         return ModelSearch.finds(key.ofKey, key.whole, predecessors, key.searchBudget(effort))
                 ? passed
                 : key.result(ENGINE, Decision.VIOLATED, Finding.no(""), null);
@@ -147,56 +135,46 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
     @Override
     public KeyResult decide(int part, SearchBudget budget, Effort effort) {
         Stopwatch clock = new Stopwatch(System::nanoTime);
-        if (engine == Engine.AUTO && ConfiguredModel.of(model).base() instanceof MultiRegisterModel) {
-            return multiRegister(part, budget, effort, clock);
+        ModelHistory compact = engine == Engine.AUTO ? engines().compact(model, history, rows(part)) : null;
+        Supplier<Key> decoded = () -> new Key(part, operations(part, budget), budget, clock);
+        Key key = compact == null ? decoded.get() : new Key(part, compact.operations, compact, budget, clock);
+        KeyResult result = null;
+        if (engine == Engine.AUTO && key.whole.size() <= engines().searchesFirstUpTo()) {
+            result = decoded.get().briefSearch();
         }
-        boolean compact = engine == Engine.AUTO && ConfiguredModel.of(model).base() instanceof AppendModel;
-        Key key = new Key(part, operations(part, compact, budget), budget, clock);
-        KeyResult monitored = engine == Engine.SEARCH ? null : key.monitor(effort);
-        if (monitored != null) {
-            return engine == Engine.ALL ? key.compared(monitored) : monitored;
+        if (result == null && engine != Engine.SEARCH) {
+            result = key.monitor(effort);
         }
-        KeyResult counted = engine == Engine.AUTO ? key.counter(effort) : null;
-        if (counted != null) {
-            return counted;
+        if (result != null) {
+            return engine == Engine.ALL ? key.compared(result) : result;
         }
-        return (compact ? new Key(part, operations(part, false, budget), budget, clock) : key).search(effort);
+        key = compact == null ? key : decoded.get();
+        InvariantModel<?> bounds =
+                engine == Engine.AUTO && key.whole.size() > LONG ? engines().bounds() : null;
+        return bounds == null ? key.search(effort) : key.searchWithin(bounds, effort);
     }
 
-    /** Decoded transactions take many times the memory of the history, so only the search keeps them. */
-    private KeyResult multiRegister(int part, SearchBudget budget, Effort effort, Stopwatch clock) {
-        int[] rows = IntStream.range(0, partition.operations(part))
-                .map(j -> partition.operation(part, j))
-                .filter(op -> history.outcome(op) != Outcome.FAIL)
-                .toArray();
-        ModelHistory encoded = ModelHistory.encoded(history, rows);
-        KeyResult result = rows.length <= FEW_TRANSACTIONS
-                ? new Key(part, operations(part, false, budget), budget, clock).briefSearch()
-                : null;
-        if (result == null) {
-            result = new Key(part, encoded.operations, encoded, budget, clock).monitor(effort);
-        }
-        return result != null ? result : new Key(part, operations(part, false, budget), budget, clock).search(effort);
+    private Engines engines() {
+        return ConfiguredModel.of(model).engines();
     }
 
-    /** With {@code compact}, results are {@link StoredText}. */
-    private List<Operation> operations(int part, boolean compact, SearchBudget budget) {
+    private int[] rows(int part) {
+        int[] rows = new int[partition.operations(part)];
+        Arrays.setAll(rows, j -> partition.operation(part, j));
+        return rows;
+    }
+
+    private List<Operation> operations(int part, SearchBudget budget) {
         List<Operation> operations = new ArrayList<>(partition.operations(part));
-        Object key = PartCheck.key(history, partition, part);
-        for (int j = 0; j < partition.operations(part); j++) {
-            int op = partition.operation(part, j);
+        for (int op : rows(part)) {
             budget.step();
-            operations.add(compact ? StoredText.compact(history, op, key) : input.get(op));
+            operations.add(input.get(op));
         }
         return operations;
     }
 
-    private ModelHistory telling(int part, List<Operation> recorded) {
-        return ModelHistory.of(
-                model,
-                model.initialOf(PartCheck.key(history, partition, part)) instanceof QueueModel.State queue
-                        ? Drains.split(recorded, queue.elements().size())
-                        : recorded);
+    private S initial(int part) {
+        return model.initialOf(PartCheck.key(history, partition, part));
     }
 
     /** The check of one key. */
@@ -209,12 +187,12 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
         private final Stopwatch clock;
 
         Key(int part, List<Operation> recorded, SearchBudget budget, Stopwatch clock) {
-            this(part, recorded, telling(part, recorded), budget, clock);
+            this(part, recorded, ModelHistory.of(model, engines().prepare(recorded, initial(part))), budget, clock);
         }
 
         Key(int part, List<Operation> recorded, ModelHistory whole, SearchBudget budget, Stopwatch clock) {
             this.part = part;
-            this.ofKey = new ResumedModel<>(model, model.initialOf(PartCheck.key(history, partition, part)));
+            this.ofKey = new ResumedModel<>(model, initial(part));
             this.recorded = recorded;
             this.whole = whole;
             this.budget = budget;
@@ -240,8 +218,8 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
                 return linearizable(MONITOR, finding, monitors.holds(finding.order()));
             }
             SearchBudget minimizing = startMinimizing();
-            if (!monitors.explainsByProof() && whole.size() <= SHORT_QUEUE) {
-                ModelCounterexample<S> smallest = minimized(new int[0], minimizing.withSteps(SHORT_QUEUE_STEPS));
+            if (!monitors.explainsByProof() && whole.size() <= SHORT) {
+                ModelCounterexample<S> smallest = minimized(new int[0], minimizing.withSteps(SHORT_STEPS));
                 if (smallest.minimal().complete()) {
                     return violated(ENGINE, finding, explained(smallest));
                 }
@@ -274,18 +252,14 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
             return history.operation(partition.operation(part, low));
         }
 
-        /** Decides a long counter history by its bounds, then by the search; returns null for any other history. */
-        @Nullable
-        KeyResult counter(Effort effort) {
-            if (whole.size() <= LONG_COUNTER || !(ConfiguredModel.of(model).base() instanceof CounterModel)) {
-                return null;
-            }
-            KeyResult bounded = new InvariantCheck(history, partition, ConfiguredModel.of(model), new CounterBounds())
+        /** Searches only if the weaker model holds. */
+        KeyResult searchWithin(InvariantModel<?> bounds, Effort effort) {
+            KeyResult bounded = new InvariantCheck(history, partition, ConfiguredModel.of(model), bounds.invariant())
                     .decide(part, budget, Effort.ALL);
             try {
                 return bounded.decision() == Decision.LINEARIZABLE ? search(effort) : bounded;
             } catch (SearchBudget.Exceeded spent) {
-                String reason = spent.reason() + ", although the weaker model counter-bounds holds";
+                String reason = spent.reason() + ", although the weaker model " + bounds.name() + " holds";
                 int[] none = {};
                 return result(
                         ENGINE,
@@ -309,11 +283,7 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
         }
 
         private ModelCounterexample<S> minimized(int[] blame, SearchBudget minimizing) {
-            ModelHistory shown = ofKey.initial() instanceof QueueModel.State queue
-                    ? ModelHistory.of(
-                            model,
-                            Drains.splitForMinimizing(recorded, queue.elements().size()))
-                    : whole;
+            ModelHistory shown = ModelHistory.of(model, engines().prepareForMinimizing(recorded, ofKey.initial()));
             return ModelCounterexample.of(ofKey, shown, shown.size() == whole.size() ? blame : new int[0], minimizing);
         }
 
@@ -397,8 +367,7 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
     /** True if an explanation should name the initial state: the key was given one, or it consists of registers. */
     private boolean namesInitial(int part) {
         ConfiguredModel<S> configured = ConfiguredModel.of(model);
-        return configured.base() instanceof MultiRegisterModel
-                || configured.values().of(PartCheck.key(history, partition, part)) != null;
+        return engines().hasInnerKeys() || configured.values().of(PartCheck.key(history, partition, part)) != null;
     }
 
     /** The order as operation numbers of the history. A drain appears once for each uninterrupted run of its steps. */

@@ -4,7 +4,6 @@ import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.MutexModel;
 import dev.minos.checker.internal.model.RegisterModel;
 import dev.minos.checker.internal.model.Responses;
-import dev.minos.checker.internal.model.SetDuplicates;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -55,7 +54,7 @@ final class UnusedEvidence {
 
     static @Nullable String duplicates(Question question) {
         ConfiguredModel<?> model = question.model();
-        List<String> found = model == null ? List.of() : SetDuplicates.warnings(question.history, model);
+        List<String> found = model == null ? List.of() : model.engines().warnings(question.history);
         return found.isEmpty() ? null : found.get(0);
     }
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * between it and the next write, so it can wait or hide before that write. A configuration is dropped unless the next
  * read to complete starts with its text, or with that of a write that can still take effect.
  */
-final class AppendSearch {
+public final class AppendSearch {
     private static final int CONFIGURATION_BYTES = 240;
 
     /**
@@ -66,7 +66,7 @@ final class AppendSearch {
     private int furthest = -1;
 
     /** @param ignored accepts the reads that say nothing */
-    AppendSearch(ModelHistory history, Predicate<Operation> ignored, SearchBudget budget) {
+    public AppendSearch(ModelHistory history, Predicate<Operation> ignored, SearchBudget budget) {
         this.h = history;
         this.budget = budget;
         this.texts = new String[h.size()];
@@ -119,7 +119,7 @@ final class AppendSearch {
     }
 
     /** @throws SearchBudget.Exceeded when it gave up */
-    Finding decide(String initial) {
+    public Finding decide(String initial) {
         advance(new Configuration(0, prefixes.of(initial), 0, List.of()), null);
         while (!branches.isEmpty()) {
             Branch branch = branches.pop();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * must see at least the present value plus the outstanding adds that precede the read. Without this test the search notices an
  * excess only at that read, and first tries every subset of the indeterminate adds.
  */
-final class CounterCeiling {
+public final class CounterCeiling {
     private final ModelHistory h;
     private final long sign;
     /** The amount of each add, and 0 for a read. */
@@ -40,16 +40,14 @@ final class CounterCeiling {
         }
     }
 
-    /** Returns null unless the model is a counter that moves one way and cannot overflow. */
-    static @Nullable CounterCeiling of(ConfiguredModel<?> model, Object initial, ModelHistory h) {
-        if (!(model.base() instanceof CounterModel counter)) {
-            return null;
-        }
+    /** Returns null unless the counter moves one way and cannot overflow. */
+    public static @Nullable CounterCeiling of(ConfiguredModel<?> model, long initial, ModelHistory h) {
+        CounterModel counter = new CounterModel();
         long[] amount = h.operations.stream()
                 .mapToLong(op -> counter.observes(op) ? 0 : Objects.requireNonNull(counter.step(0L, op)))
                 .toArray();
         long sign = Arrays.stream(amount).anyMatch(each -> each < 0) ? -1 : 1;
-        double reach = Math.abs(((Long) initial).doubleValue())
+        double reach = Math.abs((double) initial)
                 + sign * Arrays.stream(amount).asDoubleStream().sum();
         return reach < 0x1p61 && Arrays.stream(amount).allMatch(each -> Long.signum(each) != -sign)
                 ? new CounterCeiling(model, h, amount, sign)

@@ -1,7 +1,6 @@
 package dev.minos.checker.internal.generic;
 
 import dev.minos.checker.Model;
-import dev.minos.checker.internal.model.CounterModel;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import org.jspecify.annotations.Nullable;
@@ -19,14 +18,14 @@ final class EquivalentOps {
             boolean refused,
             boolean actualKnown,
             @Nullable Object actual) {
-        static Deed of(Model<?> model, Operation o) {
+        static Deed of(Operation o) {
             return new Deed(
                     o.f(),
                     o.key(),
                     o.argument(),
                     o.expected(),
                     o.outcome(),
-                    CounterModel.namesRequest(o) && model.name().equals("counter") ? null : o.result(),
+                    o.result(),
                     o.refused(),
                     o.actualKnown(),
                     o.actual());
@@ -38,7 +37,7 @@ final class EquivalentOps {
     EquivalentOps(Model<?> model, ModelHistory history) {
         this.deeds = new Object[history.size()];
         for (int op = 0; op < deeds.length; op++) {
-            deeds[op] = model.anonymous() ? Deed.of(model, history.operations.get(op)) : (Object) op;
+            deeds[op] = model.anonymous() ? Deed.of(history.operations.get(op)) : (Object) op;
         }
     }
 

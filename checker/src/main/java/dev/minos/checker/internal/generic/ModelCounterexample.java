@@ -4,7 +4,6 @@ import dev.minos.checker.Counterexample;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.explain.Explanation;
-import dev.minos.checker.internal.model.QueueModel;
 import dev.minos.checker.internal.normal.Finding.Answer;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
@@ -83,8 +82,8 @@ public record ModelCounterexample<S>(
 
     private static <S> @Nullable ModelCounterexample<S> from(
             ModelStart<S> start, Model<S> model, ModelHistory h, SearchBudget little) {
-        if (start.state() instanceof QueueModel.State queue && !queue.draining().isEmpty()) {
-            return null; // A drain is shown whole, so the reader could not tell which of its dequeues are left.
+        if (!ResumedModel.original(model).engines().canBeginIn(start.state())) {
+            return null;
         }
         Model<S> from = new ResumedModel<>(model, start.state());
         ModelHistory rest = start.rest(model, h);

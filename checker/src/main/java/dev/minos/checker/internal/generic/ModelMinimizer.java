@@ -2,6 +2,7 @@ package dev.minos.checker.internal.generic;
 
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.minimize.Shrinking;
 import dev.minos.checker.internal.normal.Finding.Answer;
 import java.util.Arrays;
 import java.util.function.Function;
@@ -46,7 +47,9 @@ public final class ModelMinimizer {
     private void minimize(int[] blame) {
         boolean cut = blame.length == 1 && adopt(best.prefix(model, best.completed[blame[0]]));
         if (!cut) {
-            shortestPrefix();
+            ModelHistory whole = best;
+            int last = whole.events.length - 1;
+            Shrinking.shortestPrefix(last, last, moment -> adopt(whole.prefix(model, moment)));
         }
         nearestToTheEnd();
         while (relaxAny()) {
@@ -59,20 +62,6 @@ public final class ModelMinimizer {
         undecided |= answer == Answer.UNKNOWN;
         best = answer == Answer.NO ? smaller : best;
         return answer == Answer.NO;
-    }
-
-    private void shortestPrefix() {
-        ModelHistory whole = best;
-        int low = 0;
-        int high = whole.events.length - 1;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (adopt(whole.prefix(model, middle))) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
-        }
     }
 
     private int[] required() {
@@ -94,27 +83,12 @@ public final class ModelMinimizer {
         int chunk = Math.max(1, required().length / 2);
         while (true) {
             undecided = false;
-            boolean relaxed = relaxChunks(chunk);
+            boolean relaxed = Shrinking.removeChunks(chunk, this::required, some -> adopt(best.relaxed(model, some)));
             if (chunk == 1) {
                 return relaxed;
             }
             chunk /= 2;
         }
-    }
-
-    private boolean relaxChunks(int chunk) {
-        boolean any = false;
-        int[] left = required();
-        for (int from = 0; from < left.length; ) {
-            int[] some = Arrays.copyOfRange(left, from, Math.min(left.length, from + chunk));
-            if (adopt(best.relaxed(model, some))) {
-                any = true;
-                left = required(); // Those before are the same; what came after has moved up.
-            } else {
-                from += chunk;
-            }
-        }
-        return any;
     }
 
     /**

@@ -2,7 +2,6 @@ package dev.minos.checker.internal.generic;
 
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.budget.SearchBudget;
-import dev.minos.checker.internal.model.AppendModel;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.search.Configurations;
@@ -77,16 +76,14 @@ public final class ModelSearch<S> {
      */
     public static <S> Finding decide(Model<S> model, ModelHistory history, SearchBudget budget) {
         budget.look();
-        Model<S> original = model;
-        while (original instanceof ResumedModel<S> resumed) {
-            original = resumed.model();
-        }
-        ConfiguredModel<S> configured = ConfiguredModel.of(original);
-        if (configured.base() instanceof AppendModel) {
-            return new AppendSearch(history, configured::ignores, budget).decide((String) model.initial());
-        }
-        ModelSearch<S> search = new ModelSearch<>(
-                model, history, budget, CounterCeiling.of(configured, model.initial(), history), null);
+        ConfiguredModel<S> configured = ResumedModel.original(model);
+        return configured.engines().search(configured, model.initial(), history, budget);
+    }
+
+    /** Decides by this search, whichever one the model names. Only a counter can have a ceiling. */
+    public static <S> Finding depthFirst(
+            Model<S> model, ModelHistory history, SearchBudget budget, @Nullable CounterCeiling ceiling) {
+        ModelSearch<S> search = new ModelSearch<>(model, history, budget, ceiling, null);
         int[] order = search.search();
         return order == null ? Finding.no(Phrases.NO_ORDER, search.blame()) : Finding.yes(order);
     }

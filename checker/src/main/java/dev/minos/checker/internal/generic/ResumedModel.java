@@ -1,11 +1,17 @@
 package dev.minos.checker.internal.generic;
 
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** A model that begins in another state. */
 public record ResumedModel<S>(Model<S> model, S initial) implements Model<S> {
+    /** The model that {@code model} resumes, or itself, with its settings. */
+    static <S> ConfiguredModel<S> original(Model<S> model) {
+        return model instanceof ResumedModel<S> resumed ? original(resumed.model) : ConfiguredModel.of(model);
+    }
+
     @Override
     public String name() {
         return model.name();

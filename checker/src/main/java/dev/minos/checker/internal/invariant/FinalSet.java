@@ -40,6 +40,11 @@ public final class FinalSet implements Invariant {
     }
 
     @Override
+    public List<String> warnings(History history) {
+        return SetDuplicates.find(history, true);
+    }
+
+    @Override
     public String engine() {
         return "final read";
     }

@@ -9,6 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A property of one key's operations that is checked without a search. Any thread. */
 public interface Invariant {
+    /** Describes what the invariant allows although no correct store does it. */
+    default List<String> warnings(History history) {
+        return List.of();
+    }
+
     /**
      * @param reason what is violated, why that is not known, or a remark on a key that is valid
      * @param anomaly the name of the violation; null to name it after the counterexample's kind

@@ -7,6 +7,7 @@ import dev.minos.checker.internal.normal.KeyHistory;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ObjIntConsumer;
 
 /**
  * Finds a small part of a violated history that is still violated, by monotone {@link ShrinkSteps} only: the part that the
@@ -68,7 +69,8 @@ public final class Minimizer {
         SubHistory whole = best;
         boolean found = (blame.length > 1 && relaxAllBut(whole, blame)) || recent(blame);
         if (!found && !near(whole, blame) && best == whole && !relaxAllBut(whole, blame)) {
-            shortestPrefix(whole);
+            int last = whole.whole().events.length - 1;
+            Shrinking.shortestPrefix(last, last, moment -> adopt(cut(whole, moment)));
             relaxAllBut(best, blame);
         }
         best = best.narrowed();
@@ -96,27 +98,16 @@ public final class Minimizer {
         int[] guarded = Arrays.stream(best.kept(false))
                 .filter(op -> best.whole().guard[op] != KeyHistory.ANY)
                 .toArray();
-        return guarded.length > 0 && relax(guarded, 0, guarded.length);
+        return guarded.length > 0 && change(guarded, SubHistory::relax);
     }
 
     /** All old writes at once; or, of not too many, as many at once as leave a violation. */
     private boolean dropOld() {
-        int[] old = OldWrites.of(best);
+        int old = OldWrites.of(best).length;
         boolean any = false;
-        int least = old.length > FEW ? old.length : 1;
-        for (int chunk = old.length; chunk >= least; chunk /= 2) {
-            for (int from = 0; from < old.length; ) {
-                SubHistory fates = best.copy();
-                for (int i = from; i < Math.min(old.length, from + chunk); i++) {
-                    fates.drop(old[i]);
-                }
-                if (adopt(fates)) {
-                    any = true;
-                    old = OldWrites.of(best);
-                } else {
-                    from += chunk;
-                }
-            }
+        int least = old > FEW ? old : 1;
+        for (int chunk = old; chunk >= least; chunk /= 2) {
+            any |= Shrinking.removeChunks(chunk, () -> OldWrites.of(best), some -> change(some, SubHistory::drop));
         }
         return any;
     }
@@ -156,19 +147,6 @@ public final class Minimizer {
         return blame.length > 0 && adopt(fates);
     }
 
-    private void shortestPrefix(SubHistory whole) {
-        int low = 0;
-        int high = whole.whole().events.length - 1;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (adopt(cut(whole, middle))) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
-        }
-    }
-
     /** A search blames the operation that nothing could complete: what came later does not matter. */
     private static SubHistory cut(SubHistory whole, int moment) {
         SubHistory fates = whole.copy();
@@ -179,29 +157,21 @@ public final class Minimizer {
     /** Delta debugging (Zeller and Hildebrandt 2002) over the kept observations, or mutators; true if any was relaxed. */
     private boolean relaxAny(boolean observers) {
         int before = best.kept(observers).length;
-        int[] left = best.kept(observers);
-        int chunk = Math.max(1, left.length / 2);
-        while (left.length > 0) {
-            int sizeBefore = left.length;
-            for (int from = 0; from < left.length; ) {
-                if (relax(left, from, Math.min(left.length, from + chunk))) {
-                    left = best.kept(observers);
-                } else {
-                    from += chunk;
-                }
-            }
-            if (chunk == 1 && left.length == sizeBefore) {
-                break;
-            }
-            chunk = Math.max(1, Math.min(chunk / 2, left.length));
+        int left = before;
+        int chunk = Math.max(1, left / 2);
+        while (Shrinking.removeChunks(chunk, () -> best.kept(observers), some -> change(some, SubHistory::relax))
+                || chunk > 1) {
+            left = best.kept(observers).length;
+            chunk = Math.max(1, Math.min(chunk / 2, left));
         }
-        return left.length < before;
+        return left < before;
     }
 
-    private boolean relax(int[] operations, int from, int to) {
+    /** Applies a step to each of the operations, and adopts the result if it is still violated. */
+    private boolean change(int[] operations, ObjIntConsumer<SubHistory> step) {
         SubHistory fates = best.copy();
-        for (int op : Arrays.copyOfRange(operations, from, to)) {
-            fates.relax(op);
+        for (int op : operations) {
+            step.accept(fates, op);
         }
         return adopt(fates);
     }

@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.checker.Model;
+import dev.minos.checker.internal.AppendEngines;
+import dev.minos.checker.internal.Engines;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import dev.minos.history.Values;
@@ -9,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A string per key that can be read, written and appended to, empty at first. */
-public final class AppendModel implements Model<String> {
+public final class AppendModel implements BuiltInModel<String> {
     public static final String APPEND = "append";
 
     @Override
@@ -37,8 +38,8 @@ public final class AppendModel implements Model<String> {
     }
 
     @Override
-    public boolean anonymous() {
-        return true;
+    public Engines engines() {
+        return new AppendEngines();
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.minos.checker.internal.model;
 
 import dev.minos.checker.Model;
 import dev.minos.checker.NilRead;
+import dev.minos.checker.internal.Engines;
+import dev.minos.checker.internal.OwnEngines;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.convention.Functions;
@@ -24,10 +26,9 @@ public record ConfiguredModel<S>(Model<S> base, InitialValues values, NilRead ni
 
     /** @throws IllegalArgumentException if one of the values is no state of the model */
     public ConfiguredModel<?> with(InitialValues otherValues, NilRead otherNilRead) {
-        if (base instanceof MultiRegisterModel) {
-            // Its registers and reads are inside its operations, where only the model can see them.
-            return new ConfiguredModel<>(
-                    new MultiRegisterModel(otherValues, otherNilRead), otherValues, otherNilRead, perKey);
+        Model<?> inner = engines().withInnerSettings(otherValues, otherNilRead);
+        if (inner != null) {
+            return new ConfiguredModel<>(inner, otherValues, otherNilRead, perKey);
         }
         for (Object value : otherValues.all()) {
             S unused = base.state(value);
@@ -41,7 +42,11 @@ public record ConfiguredModel<S>(Model<S> base, InitialValues values, NilRead ni
 
     /** False for a model of the user's own. */
     public boolean isBuiltIn() {
-        return base.getClass().getPackageName().equals(ConfiguredModel.class.getPackageName());
+        return base instanceof BuiltInModel;
+    }
+
+    public Engines engines() {
+        return base instanceof BuiltInModel<S> builtIn ? builtIn.engines() : new OwnEngines();
     }
 
     /** True for a read that says nothing of the state because it returned nil. */
@@ -64,8 +69,8 @@ public record ConfiguredModel<S>(Model<S> base, InitialValues values, NilRead ni
 
     @Override
     public S initialOf(@Nullable Object key) {
-        Object value = base instanceof MultiRegisterModel ? null : values.of(key);
-        return value == null ? base.initialOf(key) : base.state(value);
+        Object value = values.of(key);
+        return value == null || engines().hasInnerKeys() ? base.initialOf(key) : base.state(value);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.checker.Model;
+import dev.minos.checker.internal.CounterEngines;
+import dev.minos.checker.internal.Engines;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import java.util.Map;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * {@code read} returns the sum. Also {@code inc} and {@code dec} by one. None of the three returns anything: whether a number
  * would be the sum before or after it, nobody could say. The result {@code {"cas": ...}} says how an add was made, and is ignored.
  */
-public final class CounterModel implements Model<Long> {
+public final class CounterModel implements BuiltInModel<Long> {
     @Override
     public String name() {
         return "counter";
@@ -33,8 +34,8 @@ public final class CounterModel implements Model<Long> {
     }
 
     @Override
-    public boolean anonymous() {
-        return true;
+    public Engines engines() {
+        return new CounterEngines();
     }
 
     @Override

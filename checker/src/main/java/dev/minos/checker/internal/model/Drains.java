@@ -94,7 +94,7 @@ public final class Drains {
             } else if (operation.f().equals(DRAIN) && overlaps) {
                 Collection<?> result = elements(operation);
                 for (int number = 0; number <= result.size(); number++) {
-                    split.add(part(operation, DRAIN, new Step(operation.invoked(), number, result), null));
+                    split.add(Responses.with(operation, DRAIN, new Step(operation.invoked(), number, result), null));
                 }
             } else {
                 split.add(operation);
@@ -121,29 +121,6 @@ public final class Drains {
 
     /** One dequeue of a drain, or of any other consumer. */
     public static Operation dequeue(Operation drain, @Nullable Object result) {
-        return part(drain, DEQUEUE, null, result);
-    }
-
-    private static Operation part(Operation drain, String f, @Nullable Object argument, @Nullable Object result) {
-        return new Operation(
-                drain.index(),
-                drain.process(),
-                f,
-                drain.key(),
-                argument,
-                null,
-                result,
-                drain.outcome(),
-                drain.mode(),
-                drain.node(),
-                -1,
-                drain.error(),
-                false,
-                false,
-                null,
-                drain.invoked(),
-                drain.completed(),
-                drain.invokedNanos(),
-                drain.completedNanos());
+        return Responses.with(drain, DEQUEUE, null, result);
     }
 }

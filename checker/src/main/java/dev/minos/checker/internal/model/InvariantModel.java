@@ -1,6 +1,8 @@
 package dev.minos.checker.internal.model;
 
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.Engines;
+import dev.minos.checker.internal.InvariantEngines;
 import dev.minos.checker.internal.invariant.Invariant;
 import dev.minos.history.Operation;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param object the sequential object; every linearizable history of it satisfies the invariant
  */
-public record InvariantModel<S>(String name, Model<S> object, Invariant invariant) implements Model<S> {
+public record InvariantModel<S>(String name, Model<S> object, Invariant invariant) implements BuiltInModel<S> {
     @Override
     public S initial() {
         return object.initial();
@@ -32,7 +34,7 @@ public record InvariantModel<S>(String name, Model<S> object, Invariant invarian
     }
 
     @Override
-    public boolean anonymous() {
-        return true;
+    public Engines engines() {
+        return new InvariantEngines(invariant);
     }
 }

@@ -1,7 +1,8 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.checker.Model;
 import dev.minos.checker.NilRead;
+import dev.minos.checker.internal.Engines;
+import dev.minos.checker.internal.MultiRegisterEngines;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * f being {@code read} or {@code write} ({@code :r} and {@code :w} as Jepsen writes them); the result is the same list with
  * what was read, and may be missing where nothing was. A state has the registers that differ from their initial value.
  */
-public final class MultiRegisterModel implements Model<Map<Object, @Nullable Object>> {
+public final class MultiRegisterModel implements BuiltInModel<Map<Object, @Nullable Object>> {
     private final InitialValues initial;
     private final NilRead nilRead;
 
@@ -30,7 +31,7 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
         this(InitialValues.NONE, NilRead.ABSENT);
     }
 
-    MultiRegisterModel(InitialValues initial, NilRead nilRead) {
+    public MultiRegisterModel(InitialValues initial, NilRead nilRead) {
         this.initial = initial;
         this.nilRead = nilRead;
     }
@@ -46,8 +47,8 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
     }
 
     @Override
-    public boolean anonymous() {
-        return true;
+    public Engines engines() {
+        return new MultiRegisterEngines(this);
     }
 
     @Override

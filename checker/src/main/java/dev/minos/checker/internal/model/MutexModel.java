@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.checker.Model;
+import dev.minos.checker.internal.Engines;
+import dev.minos.checker.internal.MutexEngines;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A lock: {@code acquire} needs it free, {@code release} needs it held; one that returned false was not done. Who holds it is
  * not looked at.
  */
-public final class MutexModel implements Model<Boolean> {
+public final class MutexModel implements BuiltInModel<Boolean> {
     @Override
     public String name() {
         return "mutex";
@@ -33,8 +34,8 @@ public final class MutexModel implements Model<Boolean> {
     }
 
     @Override
-    public boolean anonymous() {
-        return true;
+    public Engines engines() {
+        return new MutexEngines();
     }
 
     @Override

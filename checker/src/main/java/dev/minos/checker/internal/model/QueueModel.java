@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.checker.Model;
+import dev.minos.checker.internal.Engines;
+import dev.minos.checker.internal.QueueEngines;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * (see {@link Drains}). A dequeue that returned nothing found the queue empty, or an element {@code null}: a history does
  * not tell the two apart. One that failed says nothing, and an enqueue that returned false was not done.
  */
-public final class QueueModel implements Model<QueueModel.State> {
+public final class QueueModel implements BuiltInModel<QueueModel.State> {
     /** @param draining what each drain in progress has taken so far */
     public record State(List<@Nullable Object> elements, Map<Integer, List<@Nullable Object>> draining) {
         State with(List<@Nullable Object> others) {
@@ -53,8 +54,8 @@ public final class QueueModel implements Model<QueueModel.State> {
     }
 
     @Override
-    public boolean anonymous() {
-        return true;
+    public Engines engines() {
+        return new QueueEngines();
     }
 
     @Override

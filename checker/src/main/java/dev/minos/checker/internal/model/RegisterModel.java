@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.checker.Model;
+import dev.minos.checker.internal.Engines;
+import dev.minos.checker.internal.RegisterEngines;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import java.util.Objects;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A register per key that can be read, written, deleted and compared-and-set; {@code null} is "absent". The model for
  * which the near-linear engines exist; this description by steps is their specification.
  */
-public final class RegisterModel implements Model<RegisterModel.Content> {
+public final class RegisterModel implements BuiltInModel<RegisterModel.Content> {
     /** What the register holds. */
     record Content(@Nullable Object value) {}
 
@@ -38,8 +39,8 @@ public final class RegisterModel implements Model<RegisterModel.Content> {
     }
 
     @Override
-    public boolean anonymous() {
-        return true;
+    public Engines engines() {
+        return new RegisterEngines();
     }
 
     @Override

@@ -46,4 +46,28 @@ public final class Responses {
                     + "); record that as a read, or write a model that knows it");
         }
     }
+
+    /** An operation of the same client, interval and outcome, with another function, argument and result. */
+    public static Operation with(Operation operation, String f, @Nullable Object argument, @Nullable Object result) {
+        return new Operation(
+                operation.index(),
+                operation.process(),
+                f,
+                operation.key(),
+                argument,
+                null,
+                result,
+                operation.outcome(),
+                operation.mode(),
+                operation.node(),
+                -1,
+                operation.error(),
+                false,
+                false,
+                null,
+                operation.invoked(),
+                operation.completed(),
+                operation.invokedNanos(),
+                operation.completedNanos());
+    }
 }

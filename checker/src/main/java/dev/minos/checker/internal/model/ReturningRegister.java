@@ -1,6 +1,6 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.checker.Model;
+import dev.minos.checker.internal.Engines;
 import dev.minos.checker.internal.model.RegisterModel.Content;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param deleteReturnsFlag whether a delete without a result says nothing, because others return true or false
  */
 public record ReturningRegister(RegisterModel register, Set<String> returning, boolean deleteReturnsFlag)
-        implements Model<Content> {
+        implements BuiltInModel<Content> {
     @Override
     public String name() {
         return register.name();
@@ -51,8 +51,8 @@ public record ReturningRegister(RegisterModel register, Set<String> returning, b
     }
 
     @Override
-    public boolean anonymous() {
-        return true;
+    public Engines engines() {
+        return new Engines();
     }
 
     @Override

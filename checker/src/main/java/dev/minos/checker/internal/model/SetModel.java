@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.checker.Model;
+import dev.minos.checker.internal.Engines;
+import dev.minos.checker.internal.SetEngines;
 import dev.minos.checker.internal.invariant.FinalSet;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A set that only grows: {@code add} an element, {@code read} all of them. An add may return whether the element was new, as
  * Java's does.
  */
-public final class SetModel implements Model<GrowingSet> {
+public final class SetModel implements BuiltInModel<GrowingSet> {
     @Override
     public String name() {
         return "set";
@@ -34,8 +35,8 @@ public final class SetModel implements Model<GrowingSet> {
     }
 
     @Override
-    public boolean anonymous() {
-        return true;
+    public Engines engines() {
+        return new SetEngines();
     }
 
     @Override

@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
  * register value that can be read stands for exactly the current text. A split is ruled out only if real time forbids
  * it.
  */
-final class AppendMonitor implements Monitor {
+public final class AppendMonitor implements Monitor {
     /** The register's values: 0 is the empty text; then come this one, the bases, and single operations. */
     private static final int UNREAD = 1;
 
@@ -57,7 +57,7 @@ final class AppendMonitor implements Monitor {
     private int unsplit = NONE;
     private boolean guessed;
 
-    AppendMonitor(Subject subject) {
+    public AppendMonitor(Subject subject) {
         this.subject = subject;
         this.splitter = new Splitter(subject.history(), (String) subject.initial());
         this.lastChange = subject.history().latestBefore(op -> splitter.isAppend(op) || splitter.isWrite(op));

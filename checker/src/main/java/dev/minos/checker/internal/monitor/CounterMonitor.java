@@ -13,7 +13,7 @@ import java.util.Objects;
  * Decides the histories of a counter whose adds all have the same amount, so that a read says how many took effect.
  * The count is kept as low as the completions allow, and of the pending adds the one that is due first is used.
  */
-final class CounterMonitor implements Monitor {
+public final class CounterMonitor implements Monitor {
     /** Within these bounds no sum overflows. */
     private static final long LARGEST_AMOUNT = 1L << 30;
 
@@ -33,7 +33,7 @@ final class CounterMonitor implements Monitor {
     private int lastAdd = -1;
     private int stuck = -1;
 
-    CounterMonitor(Subject subject) {
+    public CounterMonitor(Subject subject) {
         this.subject = subject;
         this.initial = (Long) subject.initial();
         this.adds = new Pending(subject.history());

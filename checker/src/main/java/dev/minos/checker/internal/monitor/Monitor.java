@@ -1,14 +1,13 @@
 package dev.minos.checker.internal.monitor;
 
 import dev.minos.checker.Counterexample.Kind;
-import dev.minos.checker.Model;
 import dev.minos.checker.internal.normal.Finding;
 import dev.minos.history.Operation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A near-linear engine for one key of one built-in model. It is used once, by one thread. */
-interface Monitor {
+public interface Monitor {
     /**
      * YES with an order that may leave out operations without an effect, NO with operations that look involved, or
      * UNKNOWN if the history is outside the class that this engine decides.
@@ -35,9 +34,14 @@ interface Monitor {
         throw new UnsupportedOperationException();
     }
 
-    /** The state in which a part begins. */
-    default <S> S start(Model<S> model, Part part) {
-        return model.state(part.initial());
+    /** After NO: false if the counterexample would only show where the monitor's own search ended. */
+    default boolean explainsByProof() {
+        return true;
+    }
+
+    /** After NO: a clause about this whole history, which follows the sentence that {@code smallest} gave for a projection. */
+    default String remark(Monitor smallest, Violation found) {
+        return "";
     }
 
     /**

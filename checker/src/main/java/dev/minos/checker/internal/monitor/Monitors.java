@@ -7,14 +7,7 @@ import dev.minos.checker.internal.explain.Explanation;
 import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.generic.ModelProof;
 import dev.minos.checker.internal.generic.ResumedModel;
-import dev.minos.checker.internal.model.AppendModel;
 import dev.minos.checker.internal.model.ConfiguredModel;
-import dev.minos.checker.internal.model.CounterModel;
-import dev.minos.checker.internal.model.GrowingSet;
-import dev.minos.checker.internal.model.MultiRegisterModel;
-import dev.minos.checker.internal.model.MutexModel;
-import dev.minos.checker.internal.model.QueueModel;
-import dev.minos.checker.internal.model.SetModel;
 import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.normal.Finding.Answer;
 import dev.minos.checker.internal.normal.KeyHistory;
@@ -56,27 +49,11 @@ public final class Monitors {
             SearchBudget budget,
             BiFunction<KeyHistory, SearchBudget, Finding> registers) {
         ConfiguredModel<?> configured = ConfiguredModel.of(model);
-        Model<?> base = configured.base();
-        Object initial = initialState;
-        Function<Subject, Monitor> factory;
-        if (base instanceof AppendModel) {
-            factory = AppendMonitor::new;
-        } else if (base instanceof SetModel) {
-            factory = SetMonitor::new;
-            initial = ((GrowingSet) initialState).elements();
-        } else if (base instanceof QueueModel) {
-            factory = QueueMonitor::new;
-            initial = ((QueueModel.State) initialState).elements();
-        } else if (base instanceof MutexModel) {
-            factory = MutexMonitor::new;
-        } else if (base instanceof CounterModel) {
-            factory = CounterMonitor::new;
-        } else if (base instanceof MultiRegisterModel) {
-            factory = MultiRegisterMonitor::new;
-        } else {
-            return null;
-        }
-        return new Monitors(new Subject(configured, initial, history, budget, registers), factory);
+        Function<Subject, Monitor> factory = configured.engines().monitor();
+        Object initial = configured.engines().value(initialState);
+        return factory == null
+                ? null
+                : new Monitors(new Subject(configured, initial, history, budget, registers), factory);
     }
 
     /** YES with a complete order, which {@link #holds} has not seen yet; NO; or UNKNOWN if the search must decide. */
@@ -109,7 +86,7 @@ public final class Monitors {
 
     /** After NO: false if the counterexample would only show where the monitor's own search ended. */
     public boolean explainsByProof() {
-        return !(monitor instanceof QueueMonitor) || monitor.projects();
+        return monitor.explainsByProof();
     }
 
     /** True if {@code order} is a linearization. */
@@ -146,7 +123,7 @@ public final class Monitors {
         }
         roles.put(culprit.index(), Phrases.CULPRIT);
         String sentence = Phrases.capitalized(violation.sentence())
-                + remark(smallest.monitor(), violation)
+                + monitor.remark(smallest.monitor(), violation)
                 + (finished ? "" : Explanation.UNFINISHED);
         String start =
                 violation.resumed() ? describe(subject.model(), violation.part().initial()) : null;
@@ -154,20 +131,14 @@ public final class Monitors {
                 culprit.key(), operations, roles, violation.kind(), sentence, culprit, evidence, start, -1);
     }
 
-    private String remark(Monitor smallest, Monitor.Violation violation) {
-        return monitor instanceof QueueMonitor queue && smallest instanceof QueueMonitor part && part.isOfOrder()
-                ? queue.remark(violation)
-                : "";
-    }
-
     private static <S> String describe(Model<S> model, Object value) {
         return model.describe(model.state(value));
     }
 
-    private <S> boolean isLinearizable(Model<S> model, Monitor.Part part) {
+    private <S> boolean isLinearizable(ConfiguredModel<S> model, Monitor.Part part) {
         SearchBudget budget = subject.budget().atLeast(RECHECK_NANOS, RECHECK_STEPS);
         ModelHistory history = ModelHistory.of(model, part.operations());
-        S start = monitor.start(model, part);
+        S start = Subject.start(model, part);
         try {
             return history.size() <= ModelProof.LIMIT
                     && new ModelProof<>(new ResumedModel<>(model, start), history, budget).linearizable();

@@ -4,7 +4,6 @@ import static dev.minos.checker.internal.monitor.ReadSources.INITIAL;
 import static dev.minos.checker.internal.monitor.ReadSources.NONE;
 import static dev.minos.checker.internal.monitor.ReadSources.SEVERAL;
 
-import dev.minos.checker.Model;
 import dev.minos.checker.internal.model.MultiRegisterModel.Step;
 import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.text.Phrases;
@@ -37,7 +36,7 @@ import java.util.stream.Stream;
  *
  * <p>Reads with several possible sources are left out. An anomaly of the rest is still a violation, but an order of it proves nothing.
  */
-final class MultiRegisterMonitor implements Monitor {
+public final class MultiRegisterMonitor implements Monitor {
     /** A sentence names the reads of at most so many transactions. */
     private static final int NAMED = 3;
 
@@ -47,7 +46,7 @@ final class MultiRegisterMonitor implements Monitor {
     private final Subject subject;
     private final ReadSources sources;
 
-    MultiRegisterMonitor(Subject subject) {
+    public MultiRegisterMonitor(Subject subject) {
         this.subject = subject;
         this.sources = new ReadSources(subject);
     }
@@ -167,12 +166,6 @@ final class MultiRegisterMonitor implements Monitor {
     @Override
     public boolean projects() {
         return true;
-    }
-
-    /** The model itself holds the initial values of the registers. */
-    @Override
-    public <S> S start(Model<S> model, Part part) {
-        return model.initial();
     }
 
     /** A read is erased together with the transaction that wrote its value. */

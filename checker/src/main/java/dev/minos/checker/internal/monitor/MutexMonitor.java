@@ -14,13 +14,13 @@ import dev.minos.checker.internal.text.Phrases;
  * be swapped with the one due first, or replaced by it if both are optional. So if a linearization exists, one passes
  * through the monitor's state, which can start a counterexample. The same holds for a counter's equal adds.
  */
-final class MutexMonitor implements Monitor {
+public final class MutexMonitor implements Monitor {
     private final Subject subject;
     private final IntList order = new IntList();
     private boolean held;
     private int stuck = -1;
 
-    MutexMonitor(Subject subject) {
+    public MutexMonitor(Subject subject) {
         this.subject = subject;
         this.held = (Boolean) subject.initial();
     }

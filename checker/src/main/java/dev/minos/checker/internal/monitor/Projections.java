@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.monitor;
 
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.minimize.Shrinking;
 import dev.minos.checker.internal.normal.Finding.Answer;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -57,20 +58,17 @@ final class Projections {
 
     private void deltaDebug() {
         Monitor whole = best;
-        int[] seeds = IntStream.range(0, subject.size()).toArray();
-        for (int chunk = Math.max(1, seeds.length / 2); chunk > 0; chunk /= 2) {
-            for (int from = 0; from < seeds.length; ) {
-                int to = Math.min(seeds.length, from + chunk);
-                int[] fewer = Arrays.copyOf(seeds, seeds.length - (to - from));
-                System.arraycopy(seeds, to, fewer, from, seeds.length - to);
-                if (adopt(whole, fewer, budget)) {
-                    seeds = fewer;
-                } else {
-                    from = to;
-                }
-            }
+        BitSet seeds = new BitSet();
+        seeds.set(0, subject.size());
+        for (int chunk = Math.max(1, subject.size() / 2); chunk > 0; chunk /= 2) {
+            Shrinking.removeChunks(chunk, () -> seeds.stream().toArray(), some -> {
+                Arrays.stream(some).forEach(seeds::clear);
+                boolean isViolated = adopt(whole, seeds.stream().toArray(), budget);
+                Arrays.stream(some).forEach(op -> seeds.set(op, !isViolated));
+                return isViolated;
+            });
         }
-        if (seeds.length < subject.size()) {
+        if (seeds.cardinality() < subject.size()) {
             dropNeedlessReads();
         }
     }

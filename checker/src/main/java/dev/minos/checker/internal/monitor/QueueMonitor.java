@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * enqueue completes later, u can move directly behind v: optional dequeues have no deadline, and the queue is non-empty
  * at no new point. So these elements go in order of completion, and the k-th gets the k-th optional dequeue.
  */
-final class QueueMonitor implements Monitor {
+public final class QueueMonitor implements Monitor {
     private static final int NONE = QueueItem.NONE;
 
     private final Subject subject;
@@ -46,7 +46,7 @@ final class QueueMonitor implements Monitor {
     private @Nullable Violation violation;
     private int[] blame = {};
 
-    QueueMonitor(Subject subject) {
+    public QueueMonitor(Subject subject) {
         this.subject = subject;
         this.h = subject.history();
         this.moved = new QueueItem[h.size()];
@@ -281,13 +281,17 @@ final class QueueMonitor implements Monitor {
         return violation != null ? violation : QueueSentences.violation(subject, items, blame[blame.length - 1]);
     }
 
-    /** After NO: true if the elements have no order, false if one of them is wrong by itself. */
-    boolean isOfOrder() {
-        return violation == null && repeated == null;
+    @Override
+    public boolean explainsByProof() {
+        return repeated == null;
     }
 
-    /** Why no indeterminate dequeue can have taken the missing element that {@code found} rests on. */
-    String remark(Violation found) {
+    /** Says why no indeterminate dequeue can have taken the missing element that {@code found} rests on. */
+    @Override
+    public String remark(Monitor smallest, Violation found) {
+        if (!(smallest instanceof QueueMonitor part) || part.violation != null || part.repeated != null) {
+            return ""; // The violation is not one of order.
+        }
         Set<Integer> shown =
                 found.part().operations().stream().map(Operation::invoked).collect(Collectors.toSet());
         List<QueueItem> missing =

@@ -3,10 +3,7 @@ package dev.minos.checker.internal.monitor;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.generic.ModelProof;
 import dev.minos.checker.internal.model.AppendModel;
-import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.Drains;
-import dev.minos.checker.internal.model.MultiRegisterModel;
-import dev.minos.checker.internal.model.QueueModel;
 import dev.minos.checker.internal.model.Responses;
 import dev.minos.checker.internal.model.SetModel;
 import dev.minos.history.Operation;
@@ -27,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  * The check of a linearization, on mutable objects: the models copy or scan their state at each step, which is
  * quadratic in a long history. It shares no logic with the monitors.
  */
-final class Replay {
+public final class Replay {
     private Replay() {}
 
     static boolean holds(Subject subject, int[] order) {
-        Predicate<Operation> step = object(subject.model(), subject.initial());
+        Predicate<Operation> step = subject.model().engines().replay(subject.model(), subject.initial());
         Model<Boolean> replay = new Model<>() {
             @Override
             public String name() {
@@ -51,22 +48,21 @@ final class Replay {
         return new ModelProof<>(replay, subject.history(), subject.budget()).holds(order);
     }
 
-    /** Applies an operation, and says whether its result is right. */
-    private static <S> Predicate<Operation> object(ConfiguredModel<S> model, Object initial) {
-        if (model.base() instanceof AppendModel) {
-            StringBuilder text = new StringBuilder((String) initial);
-            return operation -> text(text, operation);
-        }
-        if (model.base() instanceof SetModel) {
-            return new GrowOnlySet((Collection<?>) initial)::apply;
-        }
-        if (model.base() instanceof QueueModel) {
-            return new Queue((Collection<?>) initial)::apply;
-        }
-        if (model.base() instanceof MultiRegisterModel multi) {
-            Map<Object, @Nullable Object> registers = new HashMap<>();
-            return operation -> multi.apply(registers, operation);
-        }
+    public static Predicate<Operation> ofText(String initial) {
+        StringBuilder text = new StringBuilder(initial);
+        return operation -> text(text, operation);
+    }
+
+    public static Predicate<Operation> ofSet(Collection<?> initial) {
+        return new GrowOnlySet(initial)::apply;
+    }
+
+    public static Predicate<Operation> ofQueue(Collection<?> initial) {
+        return new Queue(initial)::apply;
+    }
+
+    /** For a model whose steps take constant time. */
+    public static <S> Predicate<Operation> bySteps(Model<S> model, Object initial) {
         List<S> state = new ArrayList<>(List.of(model.state(initial)));
         return operation -> {
             S next = model.step(state.get(0), operation);

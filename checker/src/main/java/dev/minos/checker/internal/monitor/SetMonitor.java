@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * did not report it as present, which can move up to any other's position. Reads of one size, and the adds between two
  * sizes, are legal in any order, so invocation order within these groups loses no linearization.
  */
-final class SetMonitor implements Monitor {
+public final class SetMonitor implements Monitor {
     private static final int UNSEEN = Integer.MAX_VALUE / 2;
 
     /** What the history says about an element that is not in the initial set. */
@@ -54,7 +54,7 @@ final class SetMonitor implements Monitor {
     private @Nullable Violation violation;
     private Kind kind = Kind.OTHER;
 
-    SetMonitor(Subject subject) {
+    public SetMonitor(Subject subject) {
         this.subject = subject;
         this.initial = new HashSet<>((Collection<?>) subject.initial());
         this.lastRead = new Members(initial);

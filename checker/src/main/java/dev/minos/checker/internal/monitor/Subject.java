@@ -3,14 +3,12 @@ package dev.minos.checker.internal.monitor;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.model.ConfiguredModel;
-import dev.minos.checker.internal.model.Drains;
-import dev.minos.checker.internal.model.QueueModel;
+import dev.minos.checker.internal.model.Responses;
 import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.IntUnaryOperator;
@@ -22,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param initial the initial state, as a value for {@code Model.state}
  * @param registers decides a register history
  */
-record Subject(
+public record Subject(
         ConfiguredModel<?> model,
         Object initial,
         ModelHistory history,
@@ -32,10 +30,13 @@ record Subject(
     static final int SMALL = 64;
 
     Subject of(Monitor.Part part, SearchBudget other) {
-        List<Operation> operations = model.base() instanceof QueueModel
-                ? Drains.split(part.operations(), ((Collection<?>) part.initial()).size())
-                : part.operations();
+        List<Operation> operations = model.engines().prepare(part.operations(), start(model, part));
         return new Subject(model, part.initial(), ModelHistory.of(model, operations), other, registers);
+    }
+
+    /** The state in which a part begins. A model with inner keys holds their initial values itself. */
+    static <S> S start(ConfiguredModel<S> model, Monitor.Part part) {
+        return model.engines().hasInnerKeys() ? model.initial() : model.state(part.initial());
     }
 
     int size() {
@@ -91,26 +92,7 @@ record Subject(
 
     /** The same operation with another argument and result. */
     static Operation with(Operation o, @Nullable Object argument, @Nullable Object result) {
-        return new Operation(
-                o.index(),
-                o.process(),
-                o.f(),
-                o.key(),
-                argument,
-                null,
-                result,
-                o.outcome(),
-                o.mode(),
-                o.node(),
-                -1,
-                null,
-                false,
-                false,
-                null,
-                o.invoked(),
-                o.completed(),
-                o.invokedNanos(),
-                o.completedNanos());
+        return Responses.with(o, o.f(), argument, result);
     }
 
     /** {@code 0 .. size-1} in ascending order of their keys; equal keys keep their order. */

@@ -1,5 +1,6 @@
 package dev.minos.checker.txn.internal.decide;
 
+import dev.minos.checker.internal.minimize.Shrinking;
 import dev.minos.checker.txn.IsolationLevel;
 import dev.minos.checker.txn.internal.graph.Cycle;
 import dev.minos.checker.txn.internal.observe.Groups;
@@ -72,20 +73,14 @@ final class Core {
         return withPrefix(0);
     }
 
-    /** Doubles before it bisects, so that a core near the cycle never costs a search of the whole history. */
     private int shortestRefuted(int knownToBe) throws TimeoutException {
-        int low = -1;
-        int high = knownToBe;
-        while (high - low > 1) {
-            int middle = Math.min(2 * low + 2, (low + high) / 2);
-            boolean refuted = Decision.refutes(withPrefix(middle), level, deadlineNanos);
+        return Shrinking.shortestPrefix(0, knownToBe, length -> {
+            boolean refuted = Decision.refutes(withPrefix(length), level, deadlineNanos);
             if (System.nanoTime() - deadlineNanos >= 0) {
                 throw new TimeoutException();
             }
-            high = refuted ? middle : high;
-            low = refuted ? low : middle;
-        }
-        return high;
+            return refuted;
+        });
     }
 
     private Observations withPrefix(int length) {

@@ -1,8 +1,10 @@
-package dev.minos.checker.internal.dispatch;
+package dev.minos.checker.internal;
 
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Values;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,8 +12,13 @@ import org.jspecify.annotations.Nullable;
  * reads of a growing text returned; as strings, they would take memory quadratic in the number of appends.
  */
 record StoredText(Values values, int id) {
-    /** A read, write or append of this key, with only what its monitor needs. The result of a read is a stored text. */
-    static Operation compact(History history, int op, @Nullable Object key) {
+    /** The reads, writes and appends of one key, with only what its monitor needs. The result of a read is a stored text. */
+    static List<Operation> compact(History history, int[] rows) {
+        Object key = rows.length == 0 ? null : history.operation(rows[0]).key();
+        return Arrays.stream(rows).mapToObj(op -> compact(history, op, key)).toList();
+    }
+
+    private static Operation compact(History history, int op, @Nullable Object key) {
         String f = history.f(op);
         boolean returnsText = history.result(op) != Values.NULL && f.equals(Operation.READ);
         return new Operation(

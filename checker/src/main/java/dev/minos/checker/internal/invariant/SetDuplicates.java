@@ -1,6 +1,5 @@
-package dev.minos.checker.internal.model;
+package dev.minos.checker.internal.invariant;
 
-import dev.minos.checker.Model;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -15,14 +14,12 @@ import java.util.stream.IntStream;
 public final class SetDuplicates {
     private SetDuplicates() {}
 
-    public static List<String> warnings(History history, Model<?> model) {
-        Model<?> base = ConfiguredModel.of(model).base();
-        boolean lastOnly = base instanceof InvariantModel && base.name().equals("set-final");
-        return lastOnly || base instanceof SetModel ? find(history, lastOnly) : List.of();
+    public static List<String> inAnyRead(History history) {
+        return find(history, false);
     }
 
     /** With {@code lastOnly}, as for the verdict, only the last read of each key counts. */
-    private static List<String> find(History history, boolean lastOnly) {
+    static List<String> find(History history, boolean lastOnly) {
         int[] reads = IntStream.range(0, history.size())
                 .filter(op -> history.f(op).equals(Operation.READ) && history.outcome(op) == Outcome.OK)
                 .toArray();

@@ -1,0 +1,5 @@
+/** The engines of each built-in model. The sub-packages implement them. Start at {@link Engines}. Not API. */
+@NullMarked
+package dev.minos.checker.internal;
+
+import org.jspecify.annotations.NullMarked;
