@@ -20,7 +20,6 @@ import dev.minos.kv.raft.group.WriteBatcher;
 import dev.minos.kv.raft.read.LeaderLease;
 import dev.minos.kv.raft.read.ReadIndex;
 import dev.minos.kv.raft.read.ReadLease;
-import dev.minos.kv.raft.transport.AppendsOnEventLoop;
 import dev.minos.kv.raft.transport.Observers;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.CommandCodec;
@@ -154,7 +153,6 @@ public final class KvGroup {
     }
 
     void start() {
-        AppendsOnEventLoop.replyDirectly(division);
         progress.start();
     }
 

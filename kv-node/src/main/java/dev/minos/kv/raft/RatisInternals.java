@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -121,11 +120,6 @@ public final class RatisInternals {
         call(members.startLeaderElection, role, division, false);
     }
 
-    public void replaceServerExecutor(UnaryOperator<ExecutorService> replacement) {
-        set(members.serverExecutor, division, replacement.apply((ExecutorService)
-                get(members.serverExecutor, division)));
-    }
-
     /** Asks the leader's own thread to step down and take a term. It takes no lock of the division, and does not wait. */
     public static void stepDown(LeaderState leader, long higherTerm) {
         call(MEMBERS.get().submitStepDownEvent, leader, higherTerm, StepDownReason.HIGHER_TERM);
@@ -197,7 +191,6 @@ public final class RatisInternals {
 
         final Field state = field(server, serverState, "state");
         final Field role = field(server, roleInfo, "role");
-        final Field serverExecutor = field(server, ExecutorService.class, "serverExecutor");
         final Method startAsPeer = method(server, void.class, "startAsPeer", RaftPeerRole.class);
         final Method changeToFollower = method(
                 server,
