@@ -74,7 +74,8 @@ public final class Expirer extends Chore {
         }
         long applied = group.appliedIndex();
         boolean standsStill = Objects.equals(lastApplied.put(group, applied), applied);
-        if (group.delays().pending().compareTo(SLOW_COMMIT) >= 0) {
+        Duration pending = group.delays().pending();
+        if (pending.compareTo(SLOW_COMMIT) >= 0) {
             tenures.remove(group);
             if (standsStill) {
                 return; // A grace period would run out while it waits in the log.
@@ -85,8 +86,10 @@ public final class Expirer extends Chore {
                 group, new Tenure(term, now.millis()), (known, next) -> known.term() == term ? known : next);
         CompletableFuture<?> last = proposed.get(group);
         if (last == null || last.isDone()) {
-            // Should it fail, the next look proposes it again: applied twice it does nothing more.
-            CompletableFuture<?> expiry = expire(group, tenure, now.millis());
+            // An expiry must not pass the time of a waiting entry, or it could end a lock delay that the entry has yet
+            // to
+            // begin. Should it fail, the next look proposes it again: applied twice it does nothing more.
+            CompletableFuture<?> expiry = expire(group, tenure, now.millis() - pending.toMillis());
             boolean logsTime = expiry.isDone() && Objects.requireNonNull(group.read(store -> isTimeDue(store, now)));
             proposed.put(group, logsTime ? group.write(new Command.Barrier()) : expiry);
         }
