@@ -17,9 +17,10 @@ public final class SustainedService {
     private static final long SLICE_NANOS = Duration.ofMillis(500).toNanos();
     private static final long OUTAGE_NANOS = Duration.ofSeconds(1).toNanos();
     private static final double SHARE = 0.9;
+    private static final int DEVIATIONS = 3;
 
     private final long healedNanos;
-    private final double requiredShare;
+    private final double shareBefore;
     private long startNanos = NOT_YET;
     private long sliceEndNanos;
     private long servedNanos;
@@ -31,7 +32,7 @@ public final class SustainedService {
     /** The counts are those of this kind of request before the first fault; some stores never serve at every node. */
     public SustainedService(long healedNanos, long servedBefore, long completedBefore) {
         this.healedNanos = healedNanos;
-        this.requiredShare = SHARE * (completedBefore == 0 ? 1 : (double) servedBefore / completedBefore);
+        this.shareBefore = completedBefore == 0 ? 1 : (double) servedBefore / completedBefore;
     }
 
     /**
@@ -83,8 +84,10 @@ public final class SustainedService {
         return (isSliceServed() || isYoung) && (!hasRelapsed || nowNanos - startNanos >= SLICE_NANOS);
     }
 
+    /** Where some nodes always refuse, the share of a slice also depends on which clients happened to send in it. */
     private boolean isSliceServed() {
-        return served >= requiredShare * completed;
+        double deviation = Math.sqrt(completed * shareBefore * (1 - shareBefore));
+        return served >= SHARE * shareBefore * completed - DEVIATIONS * deviation;
     }
 
     private void newSlice(long nowNanos) {

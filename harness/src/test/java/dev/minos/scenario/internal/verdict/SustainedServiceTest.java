@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +45,17 @@ final class SustainedServiceTest {
         service = new SustainedService(0, 50, 100);
         requests(10, 6000, at -> at % 20 == 0);
         assertEquals(20, recovery(6000));
+    }
+
+    @Test
+    void aStoreThatServesOnlyAtItsLeaderRecoversAlthoughItsShareVariesByChance() {
+        SplittableRandom random = new SplittableRandom(1);
+        for (int trial = 0; trial < 20; trial++) {
+            service = new SustainedService(0, 100, 300);
+            requests(10, 6000, at -> random.nextInt(3) == 0);
+
+            assertTrue(service.isSettled() && recovery(6000) < 500, "trial " + trial);
+        }
     }
 
     @Test
