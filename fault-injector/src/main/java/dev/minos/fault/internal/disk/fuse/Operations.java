@@ -7,9 +7,7 @@ import dev.minos.fault.internal.support.FileStep;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -55,7 +53,7 @@ public final class Operations {
     private final Troubles troubles;
     private final Inode probe;
     private final Steps steps;
-    private final Map<Long, List<Map.Entry<String, Long>>> listings = new HashMap<>();
+    private final Listings listings;
     private final Set<String> unsupported = new TreeSet<>();
     /** For each open file, by its handle: how many failed fsyncs it has reported, or were before its time. */
     private final Map<Long, Long> reported = new HashMap<>();
@@ -70,6 +68,7 @@ public final class Operations {
     public Operations(Tree tree, Troubles troubles, Inode probe, Steps steps) {
         this.steps = steps;
         this.tree = tree;
+        this.listings = new Listings(tree);
         this.troubles = troubles;
         this.probe = probe;
     }
@@ -184,7 +183,7 @@ public final class Operations {
             case 24 -> inode(q.node()).attributes.remove(q.name(0));
             case 26 -> initialise(q, r);
             case 27 -> openDirectory(q, r);
-            case 28 -> readDirectory(q, r);
+            case 28 -> listings.read(q, r);
             case 29 -> releaseDirectory(q.longNumber(0));
             case 35, 51 -> create(q, r);
             case 38 -> {} // destroy
@@ -355,7 +354,7 @@ public final class Operations {
     }
 
     private void releaseDirectory(long handle) {
-        listings.remove(handle);
+        listings.release(handle);
         syncfsErrors.released(handle);
     }
 
@@ -486,25 +485,6 @@ public final class Operations {
             content.resize(end);
         }
         inode(q.node()).modified();
-    }
-
-    /** A listing is a copy from the time of its first read, or of a rewinddir. */
-    private void readDirectory(Request q, Reply r) throws Refusal {
-        List<Map.Entry<String, Long>> listing = listings.computeIfAbsent(q.longNumber(0), handle -> new ArrayList<>());
-        if (q.longNumber(8) == 0 || listing.isEmpty()) {
-            Inode directory = tree.directory(q.node());
-            listing.clear();
-            listing.add(Map.entry(".", directory.number));
-            listing.add(Map.entry("..", Math.max(Tree.ROOT, directory.parent)));
-            directory.entries.forEach((name, number) -> listing.add(Map.entry(name, number)));
-        }
-        for (int i = (int) q.longNumber(8); i < listing.size(); i++) {
-            Map.Entry<String, Long> entry = listing.get(i);
-            Inode inode = tree.find(entry.getValue());
-            if (inode != null && !r.directoryEntry(entry.getKey(), inode, i + 1L, q.number(16))) {
-                return;
-            }
-        }
     }
 
     /** struct fuse_kstatfs: 64 GiB, of which half is free, or nothing. */
