@@ -105,12 +105,10 @@ public final class StateFile {
                 home != null && !home.isBlank() ? Path.of(home) : userHome().resolve(".minos"));
     }
 
-    /** For a user without an entry in the password file, as in many containers, Java's {@code user.home} is "?". */
+    /** Java's {@code user.home} comes from the password file, so it ignores {@code HOME} and is "?" in many containers. */
     private static Path userHome() {
-        Path home = Path.of(System.getProperty("user.home"));
         String variable = System.getenv("HOME");
-        boolean exists = home.isAbsolute() && Files.isDirectory(home);
-        return exists || variable == null || variable.isBlank() ? home : Path.of(variable);
+        return Path.of(variable == null || variable.isBlank() ? System.getProperty("user.home") : variable);
     }
 
     private Path file() {
