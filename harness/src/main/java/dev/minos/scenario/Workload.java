@@ -152,6 +152,11 @@ public record Workload(
         return new Workload(kind, keys, timeout, others, levels, systemModes, maxStaleness);
     }
 
+    /** This workload with another time for each response. */
+    public Workload withTimeout(Duration other) {
+        return new Workload(kind, keys, other, groups, levels, systemModes, maxStaleness);
+    }
+
     /** This workload with other names for its read modes. Operations that become equal add up their weights. */
     public Workload withModesRenamed(UnaryOperator<String> rename) {
         List<ClientGroup> renamed = new ArrayList<>();

@@ -138,9 +138,7 @@ public final class Workloads {
     }
 
     static Scenario with(Scenario clients, Duration timeout, List<ClientGroup> groups) {
-        Workload old = clients.workload();
-        Workload workload = new Workload(
-                old.kind(), old.keys(), timeout, groups, old.levels(), old.systemModes(), old.maxStaleness());
+        Workload workload = clients.workload().withGroups(groups).withTimeout(timeout);
         return ScenarioBuilder.of(clients, draft -> draft.workload = workload);
     }
 

@@ -3,14 +3,12 @@ package dev.minos.scenario.internal.baseline;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.Workload;
-import dev.minos.scenario.internal.state.SmallWrites;
+import dev.minos.scenario.internal.state.SmallRequests;
 import dev.minos.system.Capability;
-import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +67,7 @@ public final class BaselineMeter implements AutoCloseable {
     /** @param workload decides the form of the writes, which is that of the final checks */
     public BaselineMeter(SystemUnderTest system, Workload workload, BooleanSupplier stopped) {
         this.system = system;
-        this.write = SmallWrites.of(workload, system.readModes().get(0).name());
+        this.write = SmallRequests.writes(workload, system.readModes().get(0).name());
         this.stopped = () -> stopped.getAsBoolean() || !system.crashes().isEmpty();
         this.tally = new ServiceTally(system, Baseline.NONE);
         this.nodes = system.members();
@@ -84,7 +82,10 @@ public final class BaselineMeter implements AutoCloseable {
         long sinceNanos = System.nanoTime();
         Capacity capacity = known == null ? capacityAt(first) : known;
         do {
-            concurrently(nodes.size(), this::askForEverything);
+            concurrently(nodes.size(), number -> {
+                askForEverything(number);
+                return number;
+            });
         } while (!isServedEverywhere() && pauseWithin(sinceNanos, SETTLING));
         return new Baseline(tally.services(), capacity);
     }
@@ -131,22 +132,12 @@ public final class BaselineMeter implements AutoCloseable {
     }
 
     /** Sends a write, and a read in each mode, to the node with this number. */
-    private List<Reply> askForEverything(int number) {
+    private void askForEverything(int number) {
         List<Request> requests = new ArrayList<>(List.of(write.apply(key(number))));
-        system.readModes().forEach(mode -> requests.add(read(mode)));
-        List<Reply> replies = new ArrayList<>();
+        system.readModes().forEach(mode -> requests.add(SmallRequests.read(system, ABSENT_KEY, mode.name())));
         for (Request request : requests) {
-            Reply reply = send(new Connection(nodes.get(number), 0), request);
-            tally.responded(nodes.get(number), request, reply);
-            replies.add(reply);
+            tally.responded(nodes.get(number), request, send(new Connection(nodes.get(number), 0), request));
         }
-        return replies;
-    }
-
-    private Request read(ReadMode mode) {
-        return system.capabilities().contains(Capability.TRANSACTIONS_ONLY)
-                ? new Transaction(List.of(Transaction.Step.read(ABSENT_KEY)), mode.name())
-                : new Request.Read(ABSENT_KEY, mode.name());
     }
 
     private boolean isServedEverywhere() {

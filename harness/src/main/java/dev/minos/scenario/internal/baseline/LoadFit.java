@@ -91,14 +91,8 @@ public record LoadFit(Workload workload, String change, String advice) {
 
     private static Workload waiting(Workload workload, double seconds) {
         long millis = (long) Math.ceil(seconds * 1000 / TIMEOUT_STEP_MILLIS) * TIMEOUT_STEP_MILLIS;
-        return new Workload(
-                workload.kind(),
-                workload.keys(),
-                Duration.ofMillis(Math.max(millis, workload.timeout().toMillis())),
-                workload.groups(),
-                workload.levels(),
-                workload.systemModes(),
-                workload.maxStaleness());
+        return workload.withTimeout(
+                Duration.ofMillis(Math.max(millis, workload.timeout().toMillis())));
     }
 
     private static String text(Workload workload) {

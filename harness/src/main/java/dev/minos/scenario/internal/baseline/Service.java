@@ -48,7 +48,9 @@ public record Service(Set<String> servers, Set<String> refusals) {
         }
         String words = UnexplainedResponses.withoutVaryingWords(start.group(2));
         for (String node : nodes) {
-            words = words.replaceAll("\\b" + Pattern.quote(node) + "\\b", "#");
+            if (words.contains(node)) {
+                words = words.replaceAll("\\b" + Pattern.quote(node) + "\\b", "#");
+            }
         }
         return start.group(1) + words;
     }

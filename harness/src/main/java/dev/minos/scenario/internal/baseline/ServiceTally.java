@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the responses of a healthy cluster, and says what the cluster owes after its faults. Nodes serve a request at the
@@ -38,25 +39,29 @@ public final class ServiceTally {
     }
 
     /** A mismatch is ignored, because a node may decide it without serving changes. */
-    public synchronized void responded(String node, Request request, Reply reply) {
+    public void responded(String node, Request request, Reply reply) {
         if (reply.isUnsupported() || Reply.MISMATCH.equals(reply.error())) {
             return;
         }
-        String name = nameOf(request);
+        String refusal = Service.isRefusal(reply) ? Service.kindOf(reply, system.nodes()) : null;
+        count(node, nameOf(request), reply.outcome() == Outcome.OK, refusal);
+    }
+
+    private synchronized void count(String node, String name, boolean isServed, @Nullable String refusal) {
         Service known = services.getOrDefault(name, Service.UNSEEN);
         Set<String> now = serving.computeIfAbsent(name, first -> new HashSet<>());
-        if (reply.outcome() == Outcome.OK) {
+        if (isServed) {
             if (now.add(node) && now.size() > known.servers().size()) {
                 services.put(name, new Service(now, known.refusals()));
             }
             return;
         }
         now.remove(node);
-        if (Service.isRefusal(reply)
+        if (refusal != null
                 && known.refusals().size() < MOST_REFUSALS
-                && !known.hasRefusal(reply, system.nodes())) {
+                && !known.refusals().contains(refusal)) {
             Set<String> refusals = new HashSet<>(known.refusals());
-            refusals.add(Service.kindOf(reply, system.nodes()));
+            refusals.add(refusal);
             services.put(name, new Service(known.servers(), refusals));
         }
     }

@@ -4,7 +4,7 @@ import dev.minos.fault.internal.support.Threads;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.record.Clause;
-import dev.minos.scenario.internal.state.SmallWrites;
+import dev.minos.scenario.internal.state.SmallRequests;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -45,8 +45,8 @@ final class FinalWrites {
 
     FinalWrites(ClientContext context) {
         this.context = context;
-        this.write =
-                SmallWrites.of(context.workload(), context.modesByStrength().get(0));
+        this.write = SmallRequests.writes(
+                context.workload(), context.modesByStrength().get(0));
         if (context.healthy().owesWritesAtEveryNode()) {
             nodes.addAll(context.system().members());
         }

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.run;
 
 import dev.minos.history.Outcome;
 import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.state.SmallRequests;
 import dev.minos.system.Capability;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -97,13 +98,9 @@ final class MarkedKeys implements AutoCloseable {
     }
 
     private Request readOf(String key) {
-        Set<Capability> has = system.capabilities();
-        if (has.contains(Logs.ONLY)) {
-            return new Logs.Poll(key, 0, mode);
-        }
-        return has.contains(Capability.TRANSACTIONS_ONLY)
-                ? new Transaction(List.of(Transaction.Step.read(key)), mode)
-                : new Request.Read(key, mode);
+        return system.capabilities().contains(Logs.ONLY)
+                ? new Logs.Poll(key, 0, mode)
+                : SmallRequests.read(system, key, mode);
     }
 
     /** Sends the request to one node after another, until it succeeds with a wanted reply. */

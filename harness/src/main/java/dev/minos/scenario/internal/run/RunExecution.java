@@ -163,6 +163,11 @@ public final class RunExecution {
         return workloads.all().get(part).outages();
     }
 
+    /** Returns the scenario with the load that it ran under. */
+    public Scenario fitted(int part) {
+        return workloads.all().get(part).scenario();
+    }
+
     public LoadFit fit(int part) {
         return workloads.all().get(part).fit();
     }

@@ -10,9 +10,7 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.baseline.LoadFit;
 import dev.minos.scenario.internal.client.RunState;
-import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.output.DiskLimits;
 import dev.minos.scenario.internal.output.RunFacts;
@@ -204,8 +202,7 @@ public final class ScenarioRun {
     /** Notes the conditions of the run while its cluster still exists. */
     private FinishedRun.Circumstances describe(
             SystemUnderTest system, RunExecution execution, Observed observed, int part) {
-        LoadFit fit = execution.fit(part);
-        facts = facts.with(ScenarioBuilder.of(facts.scenario(), draft -> draft.workload = fit.workload()));
+        facts = facts.with(execution.fitted(part));
         written(() -> AtomicFiles.write(
                 facts.directory().baseline(), execution.baseline(part).json()));
         List<String> earlier = ClusterLease.of(system).map(ClusterLease::earlier).orElse(List.of()).stream()
@@ -237,7 +234,7 @@ public final class ScenarioRun {
                 source.map(FigureSource::latencyWarning).orElse(null),
                 execution.silentLinks(),
                 disks.met(),
-                fit);
+                execution.fit(part));
     }
 
     private final class Displays implements RunDisplays {

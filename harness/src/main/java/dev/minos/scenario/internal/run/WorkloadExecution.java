@@ -141,6 +141,10 @@ final class WorkloadExecution implements AutoCloseable {
         }
     }
 
+    Scenario scenario() {
+        return scenario;
+    }
+
     LoadFit fit() {
         return fit;
     }
