@@ -2,6 +2,7 @@ package dev.minos.history;
 
 import dev.minos.history.internal.column.Columns;
 import dev.minos.history.internal.column.EqualTimes;
+import dev.minos.history.internal.column.Ground;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.Origin;
 import dev.minos.history.internal.column.Originals.Part;
@@ -280,6 +281,21 @@ public final class History {
     /** The same for the completion event; 0 also if there is none. */
     public long endedLine(int i) {
         return columns.hasLines && ended(i) != NEVER ? (long) ended(i) + columns.endedLineShift.get(i) : 0;
+    }
+
+    /** Why the operation has its outcome. This method is not API. */
+    public Ground ground(int i) {
+        return Ground.of(columns.ground.get(i));
+    }
+
+    /** The record of the invocation in the table of its file. This method is not API. */
+    public int invokedRecord(int i) {
+        return invoked(i) + columns.invokedRecordShift.get(i);
+    }
+
+    /** The record of the completion in the table of its file; -1 if there is none. This method is not API. */
+    public int endedRecord(int i) {
+        return ended(i) == NEVER ? -1 : ended(i) + columns.endedRecordShift.get(i);
     }
 
     /** Operation {@code i} as a record. It allocates, so it is for display and models, not for loops over millions. */

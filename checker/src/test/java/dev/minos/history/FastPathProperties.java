@@ -20,7 +20,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
-/** The scanners, block boundaries and other threads change neither a history nor an error. */
+/** The scanners and the boundaries of blocks change neither a history nor an error. */
 class FastPathProperties {
     private static final BlockOptions GENERAL = new BlockOptions(1 << 14, false);
     private static final List<Format> FORMATS =

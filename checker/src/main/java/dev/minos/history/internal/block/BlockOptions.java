@@ -7,6 +7,6 @@ package dev.minos.history.internal.block;
  * @param scans whether the fast scanners run; without them the general parsers get every record
  */
 public record BlockOptions(int blockBytes, boolean scans) {
-    /** A block and its records fit a core's cache. */
+    /** A block fits a core's cache. */
     public static final BlockOptions DEFAULT = new BlockOptions(1 << 17, true);
 }

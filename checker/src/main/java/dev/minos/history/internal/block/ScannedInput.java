@@ -1,86 +1,97 @@
 package dev.minos.history.internal.block;
 
+import dev.minos.history.internal.text.Limits;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A stream whose reader may take a scanned record in place of its bytes. One thread.
+ * A stream whose next bytes a scanner may take straight from the buffer. One thread.
  *
- * <p>A scanner does not know whether a position is inside a string or a larger form, so its records are only offers. The
- * general parser knows, and accepts one when it stands between two forms, exactly at the record's start. To let it stand
- * there, no read goes past a delimiter.
+ * <p>A general parser reads what the scanner leaves. No read goes past a closing brace, so after a record the parser holds no
+ * further bytes, and the scanner can go on.
  */
-public final class ScannedInput<T> extends InputStream {
+public final class ScannedInput extends InputStream {
     /** A longer record is left to the general parser; a shorter one cannot exceed the limits of length or values. */
-    private static final int LONGEST_RECORD = 1 << 21;
+    private static final int LONGEST_SCANNED = 1 << 21;
 
-    private final Blocks<T> blocks;
-    private final char delimiter;
-    private Block<T> block = new Block<>((bytes, length, found) -> {});
-    private int at;
-    private int index;
-    private boolean ended;
+    private static final int FIRST_BYTES = 1 << 14;
 
-    /** Every record ends with the delimiter, an ASCII character. */
-    public ScannedInput(InputStream in, char delimiter, BlockOptions options, Supplier<Block.Scanner<T>> scanners) {
-        this.delimiter = delimiter;
-        blocks = new Blocks<>(
-                in,
-                (byte) delimiter,
-                LONGEST_RECORD,
-                options.blockBytes(),
-                options.scans() ? scanners : () -> (bytes, length, found) -> {});
+    /** Scans one record. */
+    public interface Scanner {
+        /** Returns the end of the record that starts at {@code from}; -1 leaves it to the general parser. */
+        int scan(byte[] bytes, int from, int to);
     }
 
-    /** Consumes the record that starts at the next byte; null, consuming nothing, if none does. */
-    public @Nullable T take() throws IOException {
-        return take(record -> true);
+    private final InputStream in;
+    private final BlockOptions options;
+    private boolean hasEnded;
+
+    /** The unread bytes are those from {@link #at} to {@link #end}. */
+    public byte[] bytes = {};
+
+    public int at;
+    public int end;
+
+    public ScannedInput(InputStream in, BlockOptions options) {
+        this.in = in;
+        this.options = options;
     }
 
-    /** The same, but only for a record that fits where the parser stands. */
-    public @Nullable T take(Predicate<T> fits) throws IOException {
-        if (!hasBytes()) {
-            return null;
+    /** Reads another block, and moves the unread bytes to the start; false at the end of the stream. */
+    public boolean fill() throws IOException {
+        if (hasEnded) {
+            return false;
         }
-        while (index < block.count() && block.from(index) < at) {
-            index++;
+        int unread = end - at;
+        int wanted = Math.max(Math.min(options.blockBytes(), Math.max(FIRST_BYTES, bytes.length)), unread);
+        wanted = Math.min(wanted, Math.max(FIRST_BYTES, Limits.RECORD_LENGTH - unread));
+        byte[] former = bytes;
+        bytes = unread + wanted <= former.length ? former : new byte[unread + wanted + wanted / 8];
+        System.arraycopy(former, at, bytes, 0, unread);
+        int count = in.readNBytes(bytes, unread, wanted);
+        hasEnded = count < wanted;
+        at = 0;
+        end = unread + count;
+        return count > 0;
+    }
+
+    /** Consumes the next record if the scanner accepts it. */
+    public boolean scan(Scanner scanner) throws IOException {
+        while (options.scans()) {
+            int next = scanner.scan(bytes, at, Math.min(end, at + LONGEST_SCANNED));
+            if (next >= 0) {
+                at = next;
+                return true;
+            }
+            // The record may go on in the next block, unless a line ends after a brace.
+            int brace = ByteSearch.indexOf(bytes, at, end, '}');
+            if (end - at >= LONGEST_SCANNED || hasLineEnd(brace) || !fill()) {
+                break;
+            }
         }
-        T record = index == block.count() || block.from(index) != at ? null : block.record(index);
-        if (record == null || !fits.test(record)) {
-            return null;
-        }
-        at = block.to(index++);
-        return record;
+        return false;
+    }
+
+    /** In a file without line ends, half a block must do. */
+    private boolean hasLineEnd(int from) {
+        return from < end
+                && (end - from > options.blockBytes() / 2 || ByteSearch.indexOf(bytes, from, end, '\n') < end);
     }
 
     @Override
     public int read() throws IOException {
-        return hasBytes() ? block.bytes[at++] & 0xff : -1;
+        return at < end || fill() ? bytes[at++] & 0xff : -1;
     }
 
     @Override
     public int read(byte[] to, int offset, int length) throws IOException {
-        if (!hasBytes()) {
+        if (at == end && !fill()) {
             return -1;
         }
-        int most = at + Math.min(length, block.length - at);
-        int count = Math.min(most, ByteSearch.indexOf(block.bytes, at, most, delimiter) + 1) - at;
-        System.arraycopy(block.bytes, at, to, offset, count);
+        int most = at + Math.min(length, end - at);
+        int count = Math.min(most, ByteSearch.indexOf(bytes, at, most, '}') + 1) - at;
+        System.arraycopy(bytes, at, to, offset, count);
         at += count;
         return count;
-    }
-
-    private boolean hasBytes() throws IOException {
-        while (!ended && at == block.length) {
-            Block<T> next = blocks.next();
-            ended = next == null;
-            block = next == null ? block : next;
-            at = 0;
-            index = 0;
-        }
-        return !ended;
     }
 }

@@ -1,7 +1,4 @@
-/**
- * Reads a stream in blocks, whose records are scanned ahead of the reader on other cores. Start at {@link
- * dev.minos.history.internal.block.Blocks}. Not API.
- */
+/** Reads a stream in blocks of bytes, which the scanners take apart. Not API. */
 @NullMarked
 package dev.minos.history.internal.block;
 

@@ -26,6 +26,9 @@ public final class Columns {
     public final IntColumn result;
     public final IntColumn actual;
     public final ShortColumn outcome;
+    /** The ordinal of the outcome's {@link Ground}. */
+    public final ShortColumn ground;
+
     public final ShortColumn mode;
     public final ShortColumn node;
     /** 1 for an operation that is marked as final. */
@@ -47,6 +50,12 @@ public final class Columns {
     public final IntColumn invokedLineShift;
 
     public final IntColumn endedLineShift;
+
+    /** The records of the two events in the table of the file, less their positions. */
+    public final IntColumn invokedRecordShift;
+
+    public final IntColumn endedRecordShift;
+
     public boolean hasLines;
 
     /** What the reader did not use; a selection of rows does not keep these two. */
@@ -74,6 +83,7 @@ public final class Columns {
         result = new IntColumn(Values.NULL);
         actual = new IntColumn(History.NONE);
         outcome = new ShortColumn((short) Outcome.INFO.ordinal());
+        ground = new ShortColumn((short) Ground.STATED.ordinal());
         mode = new ShortColumn((short) History.NONE);
         node = new ShortColumn((short) History.NONE);
         isFinal = new ShortColumn((short) 0);
@@ -85,6 +95,8 @@ public final class Columns {
         invokedIndexShift = new IntColumn(0);
         invokedLineShift = new IntColumn(1);
         endedLineShift = new IntColumn(1);
+        invokedRecordShift = new IntColumn(0);
+        endedRecordShift = new IntColumn(0);
     }
 
     private Columns(Columns from) {
@@ -101,6 +113,7 @@ public final class Columns {
         result = from.result.copy(n);
         actual = from.actual.copy(n);
         outcome = from.outcome.copy(n);
+        ground = from.ground.copy(n);
         mode = from.mode.copy(n);
         node = from.node.copy(n);
         isFinal = from.isFinal.copy(n);
@@ -113,8 +126,60 @@ public final class Columns {
         invokedIndexShift = from.invokedIndexShift.copy(n);
         invokedLineShift = from.invokedLineShift.copy(n);
         endedLineShift = from.endedLineShift.copy(n);
+        invokedRecordShift = from.invokedRecordShift.copy(n);
+        endedRecordShift = from.endedRecordShift.copy(n);
         hasLines = from.hasLines;
         hasRealTime = from.hasRealTime;
+    }
+
+    /** Lets each column that is used take the memory for so many rows at once. */
+    public void expect(int rows) {
+        for (IntColumn column : new IntColumn[] {
+            invoked,
+            ended,
+            process,
+            key,
+            argument,
+            expected,
+            result,
+            actual,
+            error,
+            resent,
+            invokedIndexShift,
+            invokedLineShift,
+            endedLineShift,
+            invokedRecordShift,
+            endedRecordShift
+        }) {
+            column.expected = rows;
+        }
+        f.expected = outcome.expected = ground.expected = mode.expected = node.expected = isFinal.expected = rows;
+        version.expected = invokedNanos.expected = completedNanos.expected = rows;
+        originals.expect(rows);
+    }
+
+    /** Gives a row the invocation of another, but not its place, process and time. */
+    public void repeatInvocation(int from, int row) {
+        f.set(row, f.get(from));
+        key.set(row, key.get(from));
+        argument.set(row, argument.get(from));
+        expected.set(row, expected.get(from));
+        mode.set(row, mode.get(from));
+        node.set(row, node.get(from));
+        int kept = originals.of(Originals.Part.EXPECTED, from, History.NONE);
+        if (kept != History.NONE) {
+            originals.keep(Originals.Part.EXPECTED, row, kept);
+        }
+    }
+
+    /** Gives a row the response of another, but not its place and time. */
+    public void repeatResponse(int from, int row) {
+        outcome.set(row, outcome.get(from));
+        ground.set(row, ground.get(from));
+        result.set(row, result.get(from));
+        error.set(row, error.get(from));
+        actual.set(row, actual.get(from));
+        version.set(row, version.get(from));
     }
 
     /** The number of the result for the built-in models. */
@@ -153,6 +218,7 @@ public final class Columns {
     /** The rows of {@code from} that {@code rows} names. */
     public static Columns of(Columns from, int[] rows) {
         Columns c = new Columns();
+        c.expect(rows.length);
         c.size = rows.length;
         c.events = from.events;
         c.hasLines = from.hasLines;
@@ -170,6 +236,7 @@ public final class Columns {
             c.result.set(i, from.result.get(row));
             c.actual.set(i, from.actual.get(row));
             c.outcome.set(i, from.outcome.get(row));
+            c.ground.set(i, from.ground.get(row));
             c.mode.set(i, from.mode.get(row));
             c.node.set(i, from.node.get(row));
             c.isFinal.set(i, from.isFinal.get(row));
@@ -182,6 +249,8 @@ public final class Columns {
             c.invokedIndexShift.set(i, from.invokedIndexShift.get(row));
             c.invokedLineShift.set(i, from.invokedLineShift.get(row));
             c.endedLineShift.set(i, from.endedLineShift.get(row));
+            c.invokedRecordShift.set(i, from.invokedRecordShift.get(row));
+            c.endedRecordShift.set(i, from.endedRecordShift.get(row));
         }
         return c;
     }

@@ -108,18 +108,6 @@ public final class EqualTimes {
         return (int) (event >>> 32);
     }
 
-    /** Makes all events of a joined file one client, if that file is in the order of time. */
-    public void takeFilesAsClients(Columns columns) {
-        for (int row = 0; row < columns.size; row++) {
-            int invoked = columns.invoked.get(row);
-            long file = columns.sources.sortedFile((long) invoked + columns.invokedLineShift.get(row));
-            if (file >= 0) {
-                clients[invoked] = (int) (-1 - file);
-                clients[columns.ended.get(row) == History.NEVER ? invoked : columns.ended.get(row)] = clients[invoked];
-            }
-        }
-    }
-
     /**
      * Returns the same operations with their equal times in order.
      *
@@ -214,9 +202,9 @@ public final class EqualTimes {
         }
         Columns to = Columns.of(from, byInvocation);
         for (int row = 0; row < to.size; row++) {
-            move(row, to.invoked, positions, to.invokedLineShift, to.invokedIndexShift);
+            move(row, to.invoked, positions, to.invokedLineShift, to.invokedIndexShift, to.invokedRecordShift);
             if (to.ended.get(row) != History.NEVER) {
-                move(row, to.ended, positions, to.endedLineShift);
+                move(row, to.ended, positions, to.endedLineShift, to.endedRecordShift);
             }
         }
         to.ties = next;

@@ -62,6 +62,7 @@ public final class HistoryDraft {
 
     private @Nullable BadInput misfit;
     private long line;
+    private int record = -1;
     private final double[] latestTimes = {Double.NEGATIVE_INFINITY, Double.NEGATIVE_INFINITY};
     private long nextNanos = -1;
     private long nextVersion = -1;
@@ -76,6 +77,11 @@ public final class HistoryDraft {
     public void line(long number) {
         line = number;
         columns.hasLines = true;
+    }
+
+    /** The record of the file's table that the next event comes from; -1 if it has none. */
+    public void record(int number) {
+        record = number;
     }
 
     /** Takes the time, in any unit, of an invocation (kind 0) or a completion (kind 1); NaN if it is unknown. */
@@ -157,7 +163,7 @@ public final class HistoryDraft {
     }
 
     /** The number of an operation's result, or {@link Columns#ECHO} for a cas that repeats its pair of values. */
-    private int result(int row, @Nullable Object result) {
+    public int result(int row, @Nullable Object result) {
         try {
             boolean isPair = columns.expected.get(row) != History.NONE;
             if (result != null && (isPair || storesArgument(row)) && repeats(row, result)) {
@@ -288,6 +294,7 @@ public final class HistoryDraft {
         int row = columns.size++;
         processes.put(process, row);
         columns.invokedLineShift.set(row, lineShift());
+        columns.invokedRecordShift.set(row, record < 0 ? 0 : record - columns.events);
         columns.invoked.set(row, columns.events++);
         columns.process.set(row, process);
         columns.f.set(row, f);
@@ -304,6 +311,7 @@ public final class HistoryDraft {
         }
         processes.put(process, outcome == Outcome.INFO ? RETIRED : Processes.IDLE);
         columns.endedLineShift.set(row, lineShift());
+        columns.endedRecordShift.set(row, record < 0 ? 0 : record - columns.events);
         columns.ended.set(row, columns.events++);
         columns.outcome.set(row, (short) outcome.ordinal());
         return row;

@@ -11,6 +11,8 @@ public final class IntColumn {
 
     private final int absent;
     private int[] data = NONE;
+    /** How many rows the column will probably have. */
+    int expected;
 
     IntColumn(int absent) {
         this.absent = absent;
@@ -27,7 +29,7 @@ public final class IntColumn {
                 return;
             }
             int filled = data.length;
-            data = Arrays.copyOf(data, Columns.capacity(i + 1));
+            data = Arrays.copyOf(data, i < expected ? expected : Columns.capacity(i + 1));
             if (absent != 0) {
                 Arrays.fill(data, filled, data.length, absent);
             }

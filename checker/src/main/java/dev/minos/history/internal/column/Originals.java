@@ -33,6 +33,12 @@ public final class Originals {
         parts[part.ordinal()].set(row, of(part, row, current));
     }
 
+    void expect(int rows) {
+        for (IntColumn part : parts) {
+            part.expected = rows;
+        }
+    }
+
     void copyAll(Originals from, int size) {
         for (int part = 0; part < parts.length; part++) {
             parts[part] = from.parts[part].copy(size);

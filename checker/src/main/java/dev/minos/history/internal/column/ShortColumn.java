@@ -11,6 +11,8 @@ public final class ShortColumn {
 
     private final short absent;
     private short[] data = NONE;
+    /** How many rows the column will probably have. */
+    int expected;
 
     ShortColumn(short absent) {
         this.absent = absent;
@@ -27,7 +29,7 @@ public final class ShortColumn {
                 return;
             }
             int filled = data.length;
-            data = Arrays.copyOf(data, Columns.capacity(i + 1));
+            data = Arrays.copyOf(data, i < expected ? expected : Columns.capacity(i + 1));
             if (absent != 0) {
                 Arrays.fill(data, filled, data.length, absent);
             }

@@ -37,8 +37,8 @@ public record Sources(NavigableMap<Long, String> files, Set<Long> sorted, List<T
     }
 
     /** The same if that file is in the order of time, and otherwise -1. */
-    long sortedFile(long line) {
-        return sorted.contains(start(line)) ? start(line) : -1;
+    public long sortedFile(long line) {
+        return !sorted.isEmpty() && sorted.contains(start(line)) ? start(line) : -1;
     }
 
     public Place place(long line) {

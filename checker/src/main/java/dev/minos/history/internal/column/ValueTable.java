@@ -305,7 +305,7 @@ public final class ValueTable {
         }
     }
 
-    static int hash(byte tag, byte[] buffer, int from, int to) {
+    public static int hash(byte tag, byte[] buffer, int from, int to) {
         long h = tag * 0x9E3779B97F4A7C15L + (to - from);
         int i = from;
         // Two lanes, because each step of one waits for the step before.

@@ -1,5 +1,6 @@
 package dev.minos.history.internal.edn;
 
+import dev.minos.history.internal.column.EdnText;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Collection;
@@ -88,5 +89,16 @@ public final class Edn {
             }
         }
         out.append('"');
+    }
+
+    /** A keyword without its colon, a string, or else the printed form. */
+    public static String name(@Nullable Object value) {
+        if (value instanceof String text) {
+            return text;
+        } else if (value instanceof Long || value instanceof Boolean) {
+            return value.toString();
+        }
+        String printed = value instanceof EdnText edn ? edn.text() : print(value);
+        return value instanceof EdnText && printed.startsWith(":") ? printed.substring(1) : printed;
     }
 }

@@ -23,8 +23,8 @@ public final class EdnScanner {
     public static final long NO_NUMBER = Long.MIN_VALUE;
 
     private static final int DEEPEST = 8;
-    /** So many digits always fit a long. */
-    private static final int MOST_DIGITS = 18;
+    /** So many digits can overflow a long only into its sign. */
+    private static final int MOST_DIGITS = 19;
 
     private static final boolean[] IN_TOKEN = new boolean[256];
 
@@ -82,18 +82,14 @@ public final class EdnScanner {
     /** Consumes the keyword whose colon is the next byte. */
     public Words.Word keyword() {
         int from = at + 1;
-        at = endOfToken(from + 8 <= end ? from + ByteSearch.leadingLetters(ByteSearch.word(bytes, from)) : from);
-        return words.of(bytes, from, at);
+        return words.of(bytes, from, skipKeyword());
     }
 
-    /** Consumes a form that serves as a name: a keyword or string gives its text, from the cache. */
-    public @Nullable Object name() {
-        int first = skipToForm();
-        if (first == ':') {
-            return keyword().name();
-        }
+    /** Consumes a keyword without making an object of it, and returns its end. */
+    public int skipKeyword() {
         int from = at + 1;
-        return first == '"' && skipString() ? words.of(bytes, from, at - 1).name() : form(0);
+        at = endOfToken(from + 8 <= end ? from + ByteSearch.leadingLetters(ByteSearch.word(bytes, from)) : from);
+        return at;
     }
 
     /** Consumes the next form; {@link #UNUSUAL} if it is none of those above. */
@@ -150,7 +146,8 @@ public final class EdnScanner {
         return isSet ? new LazySet(elements) : Collections.unmodifiableList(elements);
     }
 
-    private boolean skipString() {
+    /** Consumes the string whose quote is the next byte, if it is plain. */
+    public boolean skipString() {
         int close = ByteSearch.endOfPlainText(bytes, at + 1, end);
         if (close == end || bytes[close] != '"') {
             return false;
@@ -181,7 +178,7 @@ public final class EdnScanner {
         while (i < end && b[i] >= '0' && b[i] <= '9') {
             number = number * 10 + (b[i++] - '0');
         }
-        if (i == firstDigit || i - firstDigit > MOST_DIGITS || (i < end && IN_TOKEN[b[i] & 0xff])) {
+        if (i == firstDigit || i - firstDigit > MOST_DIGITS || number < 0 || (i < end && IN_TOKEN[b[i] & 0xff])) {
             return NO_NUMBER;
         }
         boolean negative = firstDigit > at;

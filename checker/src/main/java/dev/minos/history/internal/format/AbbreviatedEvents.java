@@ -2,8 +2,8 @@ package dev.minos.history.internal.format;
 
 import dev.minos.history.History;
 import dev.minos.history.internal.column.PackedSteps;
+import dev.minos.history.internal.edn.Edn;
 import dev.minos.history.internal.format.JepsenEvents.Raw;
-import dev.minos.history.internal.text.BadInput;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class AbbreviatedEvents {
     static boolean startsWith(
             @Nullable Object type, @Nullable Object process, @Nullable Object f, @Nullable Object value) {
         return type != null
-                && (process == null || f == null || !JepsenEvents.name(type).equalsIgnoreCase("invoke"))
+                && (process == null || f == null || !Edn.name(type).equalsIgnoreCase("invoke"))
                 && (process == null || process instanceof Long)
                 && PackedSteps.completing(value) != null;
     }
@@ -65,8 +65,8 @@ public final class AbbreviatedEvents {
             notes.accept(NO_INVOCATIONS);
         }
         for (int i = 0; i < events.size(); i++) {
-            inserted.getOrDefault(i, List.of()).forEach(invocation -> pass(invocation, to));
-            pass(events.get(i), to);
+            inserted.getOrDefault(i, List.of()).forEach(to);
+            to.accept(events.get(i));
         }
     }
 
@@ -85,7 +85,7 @@ public final class AbbreviatedEvents {
     }
 
     private static boolean isInvocation(Raw event) {
-        return JepsenEvents.name(event.type).equalsIgnoreCase("invoke");
+        return Edn.name(event.type).equalsIgnoreCase("invoke");
     }
 
     private static Raw invocationOf(Raw completion) {
@@ -95,14 +95,7 @@ public final class AbbreviatedEvents {
         invocation.f = completion.f;
         invocation.value = completion.value;
         invocation.index = completion.index;
+        invocation.record = completion.record;
         return invocation;
-    }
-
-    private static void pass(Raw event, Consumer<Raw> to) {
-        try {
-            to.accept(event);
-        } catch (IllegalArgumentException e) {
-            throw new BadInput(event.line, String.valueOf(e.getMessage()));
-        }
     }
 }

@@ -3,6 +3,8 @@ package dev.minos.history.internal.format;
 import dev.minos.history.internal.edn.EdnReader;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.Row;
+import dev.minos.history.internal.table.Cells;
+import dev.minos.history.internal.table.Meanings;
 import dev.minos.history.internal.text.Limits;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,11 +26,21 @@ final class CsvCells {
     private static final Set<String> ABSENT = Set.of("null", "NULL", "Null", "nil", "<nil>", "None", "\\N");
     private static final int LONGEST_PLAIN_LIST = 1 << 20;
 
-    private CsvCells() {}
+    private final Meanings<@Nullable Object> typed;
 
-    static @Nullable Object value(Row row, Column column) {
+    CsvCells(Cells cells) {
+        typed = new Meanings<>(cells, CsvCells::typedCell);
+    }
+
+    static @Nullable Object typedCell(@Nullable Object content) {
+        return content instanceof String text ? value(text.strip()) : content;
+    }
+
+    @Nullable
+    Object value(Row row, Column column) {
+        int code = row.code(column);
         try {
-            return row.typed(column, CsvCells::value);
+            return Cells.isNull(code) ? null : typed.of(code);
         } catch (IllegalArgumentException e) {
             throw row.bad(column, String.valueOf(e.getMessage()));
         }
@@ -39,7 +51,8 @@ final class CsvCells {
      *
      * @param hasBrackets whether some written or appended value starts with a bracket, so that brackets are text too
      */
-    static @Nullable Object spelled(Row row, Column column, boolean hasBrackets) {
+    @Nullable
+    Object spelled(Row row, Column column, boolean hasBrackets) {
         if (!(row.get(column) instanceof String text) || text.isEmpty() || ABSENT.contains(text)) {
             return null;
         }

@@ -1,59 +1,50 @@
 package dev.minos.history.internal.format;
 
-import dev.minos.history.Format;
-import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.block.BlockOptions;
 import dev.minos.history.internal.block.ScannedInput;
 import dev.minos.history.internal.column.EdnText;
-import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.edn.Edn;
 import dev.minos.history.internal.edn.EdnReader;
-import dev.minos.history.internal.rows.Fields;
+import dev.minos.history.internal.table.Table;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.RecordReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Reads histories that are EDN maps: Jepsen's {@code history.edn} and Porcupine's logs. One thread, one file. */
-public final class EdnHistoryReader {
+final class EdnHistoryReader {
     private static final int NO_CLOSER = -2;
     private static final EdnText VALID = new EdnText(":valid?");
     private static final EdnText TYPE = new EdnText(":type");
 
-    private final ScannedInput<EdnEventScanner.Scanned> input;
+    private final ScannedInput input;
+    private final EdnEventScanner scanner;
     private final RecordReader text;
     private final EdnReader edn;
-    private final JepsenEvents events;
-    private final Format format;
-    private final FieldMapping mapping;
+    private final Table table;
 
-    /** The format is {@link Format#JEPSEN_EDN} or {@link Format#PORCUPINE_KV}. */
-    public EdnHistoryReader(
-            InputStream in, ReadOptions reading, Format format, BlockOptions options, FieldMapping mapping) {
-        this.mapping = mapping;
-        this.format = format;
-        input = new ScannedInput<>(in, '}', options, () -> new EdnEventScanner(mapping));
+    EdnHistoryReader(InputStream in, BlockOptions options, Table table) {
+        this.table = table;
+        input = new ScannedInput(in, options);
+        scanner = new EdnEventScanner(table);
         text = new RecordReader(input);
         edn = new EdnReader(text);
-        events = new JepsenEvents(reading, format, mapping);
     }
 
-    public HistoryDraft read() throws IOException {
+    void read() throws IOException {
         long line = 1;
         try {
             int closer = enterOuter();
             while (true) {
-                EdnEventScanner.Scanned scanned = edn.isDrained() && text.isDrained() ? input.take() : null;
-                if (scanned != null) {
-                    line = edn.line() + scanned.lineEndsBefore();
+                if (edn.isDrained() && text.isDrained() && input.scan(scanner)) {
+                    line = edn.line() + scanner.lineEndsBefore;
                     text.startRecord(line);
-                    edn.addLines(scanned.lineEndsBefore() + scanned.lineEndsWithin());
-                    text.addLines(scanned.lineEndsBefore() + scanned.lineEndsWithin());
-                    add(line, scanned);
+                    edn.addLines(scanner.lineEnds());
+                    text.addLines(scanner.lineEnds());
+                    table.add(line);
                     continue;
                 }
                 int c = edn.skipToForm();
@@ -77,11 +68,6 @@ public final class EdnHistoryReader {
                     edn.line(),
                     edn.line() == line ? problem : problem + " (in the event that starts on line " + line + ")");
         }
-        HistoryDraft draft = events.build();
-        if (format == Format.PORCUPINE_KV) {
-            draft.traits.add(HistoryDraft.Trait.ANY_SPELLING);
-        }
-        return draft;
     }
 
     /** Enters the outer vector or list, if there is one, and gives the bracket that ends it. */
@@ -92,16 +78,6 @@ public final class EdnHistoryReader {
         }
         edn.enter();
         return first == '[' ? ']' : ')';
-    }
-
-    private void add(long line, EdnEventScanner.Scanned scanned) {
-        JepsenEvents.Raw raw = scanned.raw();
-        if (raw == null) {
-            add(line, Objects.requireNonNull(scanned.fields()));
-        } else {
-            raw.line = line;
-            events.add(raw);
-        }
     }
 
     private void addForm(long line, @Nullable Object form) {
@@ -121,15 +97,6 @@ public final class EdnHistoryReader {
                 fields.put(field.text().substring(1), entry.getValue());
             }
         }
-        add(line, mapping.adopt(fields));
-    }
-
-    private void add(long line, Fields fields) {
-        Fields mapped = mapping.apply(line, fields);
-        if (mapped != null) {
-            JepsenEvents.Raw raw = new JepsenEvents.Raw(line);
-            mapped.forEach(raw::put);
-            events.add(raw);
-        }
+        table.add(line, fields);
     }
 }

@@ -5,7 +5,12 @@ import static dev.minos.history.internal.format.MappedResponses.says;
 import dev.minos.history.Operation;
 import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.format.OutcomeRules.Completion;
-import dev.minos.history.internal.rows.Fields;
+import dev.minos.history.internal.format.Spellings.Spelling;
+import dev.minos.history.internal.rows.Row;
+import dev.minos.history.internal.table.Cells;
+import dev.minos.history.internal.table.Field;
+import dev.minos.history.internal.table.Meanings;
+import dev.minos.history.internal.table.Table;
 import dev.minos.history.internal.text.BadInput;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -26,11 +31,8 @@ final class EventMapping {
     private final boolean namesOutcome;
     private final boolean namesExpected;
     private final boolean namesNew;
-    private final Map<String, Long> processes = new LinkedHashMap<>();
-
-    /** By the name of a process, and by each number that has such a name. */
-    private final Map<Object, Client> clients = new HashMap<>();
-
+    private final Map<String, Long> named = new LinkedHashMap<>();
+    private final Map<String, Client> clients = new HashMap<>();
     private boolean hasInvocations;
 
     /** What is remembered of a process that records events. */
@@ -40,7 +42,7 @@ final class EventMapping {
         Long number;
 
         @Nullable
-        String function;
+        Spelling function;
 
         @Nullable
         Object value;
@@ -54,99 +56,146 @@ final class EventMapping {
         namesNew = meanings.contains("new");
     }
 
-    void apply(long line, Fields event, List<RuleMatcher> matched) {
-        Client client = client(event.get("process"));
-        if (client.number != null) {
-            event.put("process", client.number);
+    /** The events of one table. A large file has several, one after another. */
+    final class Batch {
+        private final Spellings words;
+        private final Meanings<Client> clientOf;
+        private final Field processes;
+        private final Field functions;
+        private final Field types;
+        private final Field values;
+        private final Field errors;
+        /** Each of these is empty unless a rule names it. */
+        private final Field outputs;
+
+        private final Field outcomes;
+        private final Field replacements;
+        private final Field expectations;
+
+        Batch(Spellings words) {
+            this.words = words;
+            Table table = words.table;
+            clientOf = new Meanings<>(table.cells(), EventMapping.this::client);
+            processes = table.field("process");
+            functions = table.field("f");
+            types = table.field("type");
+            values = table.field("value");
+            errors = table.field("error");
+            Field none = new Field(table.cells());
+            outputs = responses.namesOutput() ? table.field("output") : none;
+            outcomes = namesOutcome ? table.field("outcome") : none;
+            replacements = namesNew ? table.field("new") : none;
+            expectations = namesExpected ? table.field("expected") : none;
         }
-        String open = client.function;
-        Object written = event.get("f");
-        String name = written == null ? open : FieldRule.text(written);
-        if (name == null) {
-            return;
-        }
-        String f = Functions.standard(name);
-        String type = FieldRule.text(event.get("type"));
-        boolean invokes = type.equalsIgnoreCase("invoke") || says(matched, "invoke");
-        // A completion may spell the function in another way.
-        name = !invokes && open != null && Functions.standard(open).equals(f) ? open : name;
-        client.function = name;
-        event.put("f", name.startsWith(":") ? name.substring(1) : name);
-        boolean readsNil = responses.readsNil(event, f);
-        boolean hasOutput = responses.namesOutput() && event.containsKey("output");
-        Object output = hasOutput ? event.remove("output") : null;
-        Object stated = namesOutcome ? event.remove("outcome") : null;
-        Object replacement = namesNew ? event.remove("new") : null;
-        Object value = event.get("value");
-        if (f.equals(Operation.CAS) && namesExpected) {
-            Object expected = event.remove("expected");
-            if (invokes) {
-                client.value = value;
-                event.put("value", Arrays.asList(expected, replacement == null ? value : replacement));
-            } else if (Objects.equals(value, client.value)
-                    && !(value instanceof Boolean && (namesNew || expected == null))) {
-                event.put("value", null); // It repeats the new value, and is no result.
+
+        void apply(Row event, List<RuleMatcher> matched) {
+            int at = event.record();
+            Client client = clientOf.of(processes.code(at));
+            if (client.number != null) {
+                processes.put(at, client.number);
             }
-        } else if (value == null && replacement != null && invokes && !Functions.QUERIES.contains(f)) {
-            event.put("value", replacement);
+            Spelling open = client.function;
+            Spelling name = Cells.isNull(functions.code(at)) ? open : words.of(functions, at);
+            if (name == null) {
+                return;
+            }
+            Spelling type = words.of(types, at);
+            boolean invokes = type.text().equalsIgnoreCase("invoke") || says(matched, "invoke");
+            // A completion may spell the function in another way.
+            name = !invokes && open != null && open.function().equals(name.function()) ? open : name;
+            client.function = name;
+            functions.put(at, name.text().startsWith(":") ? name.text().substring(1) : name.text());
+            mapArgument(at, name.function(), invokes, client);
+            if (invokes) {
+                hasInvocations = true;
+                types.put(at, "invoke");
+            } else {
+                mapResponse(event, name.function(), type, matched);
+            }
+            outputs.remove(at);
+            outcomes.remove(at);
+            replacements.remove(at);
         }
-        if (invokes) {
-            hasInvocations = true;
-            event.put("type", "invoke");
-            return;
+
+        private void mapArgument(int at, String f, boolean invokes, Client client) {
+            Object replacement = replacements.get(at);
+            if (namesExpected && f.equals(Operation.CAS)) {
+                Object value = values.get(at);
+                Object expected = expectations.get(at);
+                expectations.remove(at);
+                if (invokes) {
+                    client.value = value;
+                    values.put(at, Arrays.asList(expected, replacement == null ? value : replacement));
+                } else if (Objects.equals(value, client.value)
+                        && !(value instanceof Boolean && (namesNew || expected == null))) {
+                    values.put(at, null); // It repeats the new value, and is no result.
+                }
+            } else if (replacement != null && invokes && values.get(at) == null && !Functions.QUERIES.contains(f)) {
+                values.put(at, replacement);
+            }
         }
-        if (readsNil) {
-            responses.noteErased("value", event.put("value", null));
-        } else if (hasOutput && !("".equals(output) && f.equals("txn"))) {
-            event.put("value", output);
+
+        private void mapResponse(Row event, String f, Spelling type, List<RuleMatcher> matched) {
+            int at = event.record();
+            if (responses.readsNil(outputs.code(at), f)) {
+                responses.noteErased("value", values.get(at));
+                values.put(at, null);
+            } else if (outputs.has(at) && !(f.equals("txn") && "".equals(outputs.get(at)))) {
+                values.take(at, outputs);
+            }
+            Spelling stated = words.of(outcomes, at);
+            boolean isInType = stated.text().isEmpty() && !says(matched, "return");
+            Completion completion = MappedResponses.completion(
+                    event, f, isInType ? "type" : "outcome", isInType ? type : stated, matched);
+            // Before the first invocation, an unknown word may stand for one.
+            String decided = hasInvocations ? responses.outcome(completion) : responses.outcomeOrWord(completion);
+            String outcome = MappedResponses.settle(completion, decided, words.table, at);
+            if (!isInType && !outcome.equals("ok") && errors.get(at) == null) {
+                errors.put(at, event.error());
+            }
+            // An event that nothing marks as a completion is left for the reader to refuse.
+            if (!isInType || !type.text().isEmpty() || says(matched, decided)) {
+                complete(at, outcome);
+                Boolean found = responses.foundByDelete(f, outcome);
+                if (found != null) {
+                    values.put(at, found);
+                }
+            }
         }
-        boolean isInType = FieldRule.text(stated).isEmpty() && !says(matched, "return");
-        Completion completion = MappedResponses.completion(
-                line, f, event, isInType ? "type" : "outcome", isInType ? type : stated, matched);
-        // Before the first invocation, an unknown word may stand for one.
-        String outcome = hasInvocations ? responses.outcome(completion) : responses.outcomeOrWord(completion);
-        if (!isInType && !outcome.equals("ok")) {
-            event.putIfAbsent("error", MappedResponses.error(event));
-        }
-        // An event that nothing marks as a completion is left for the reader to refuse.
-        if (!isInType || !type.isEmpty() || says(matched, outcome)) {
-            complete(event, outcome);
-            Boolean found = responses.foundByDelete(f, outcome);
-            if (found != null) {
-                event.put("value", found);
+
+        private void complete(int at, String outcome) {
+            switch (outcome) {
+                case "absent" -> {
+                    types.put(at, "ok");
+                    values.remove(at);
+                }
+                case Operation.MISMATCH -> {
+                    types.put(at, "fail");
+                    errors.put(at, outcome);
+                }
+                default -> types.put(at, outcome);
             }
         }
     }
 
     private Client client(@Nullable Object process) {
-        Client client = clients.get(process instanceof Long ? process : FieldRule.text(process));
+        String name = FieldRule.text(process);
+        Client client = clients.get(name);
         if (client == null) {
-            String name = FieldRule.text(process);
-            client = clients.computeIfAbsent(name, unused -> new Client());
+            client = new Client();
+            clients.put(name, client);
             if (namesProcess && !name.chars().allMatch(Character::isDigit)) {
-                processes.putIfAbsent(name, (long) FIRST_NAMED_PROCESS + processes.size());
-                client.number = processes.get(name);
+                client.number = (long) FIRST_NAMED_PROCESS + named.size();
+                named.put(name, client.number);
             }
-            clients.put(process instanceof Long ? process : name, client);
         }
         return client;
     }
 
-    private static void complete(Fields event, String outcome) {
-        switch (outcome) {
-            case "absent" -> {
-                event.put("type", "ok");
-                event.remove("value");
-            }
-            case Operation.MISMATCH -> event.putAll(Map.of("type", "fail", "error", outcome));
-            default -> event.put("type", outcome);
-        }
-    }
-
     void report(Consumer<String> notes) {
-        if (!processes.isEmpty()) {
+        if (!named.isEmpty()) {
             notes.accept("named processes are numbered from " + FIRST_NAMED_PROCESS + ": "
-                    + BadInput.brief(String.join(", ", processes.keySet())));
+                    + BadInput.brief(String.join(", ", named.keySet())));
         }
     }
 }

@@ -6,29 +6,33 @@ import dev.minos.history.ReadOptions.Keys;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.HistoryDraft.Trait;
 import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.format.RuleMatcher.Match;
 import dev.minos.history.internal.rows.Column;
-import dev.minos.history.internal.rows.CsvTable;
-import dev.minos.history.internal.rows.Fields;
-import dev.minos.history.internal.rows.Header;
+import dev.minos.history.internal.rows.Row;
+import dev.minos.history.internal.rows.Rows;
+import dev.minos.history.internal.table.Cells;
+import dev.minos.history.internal.table.Field;
+import dev.minos.history.internal.table.Meanings;
+import dev.minos.history.internal.table.Table;
 import dev.minos.history.internal.text.BadInput;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Rewrites each event or row of a file into the standard fields, as {@code --field} says. One thread, one file. */
-public final class FieldMapping implements CsvTable.Mapping {
+/** Rewrites the events or rows of a table into the standard fields, as {@code --field} says. One thread, one file. */
+final class FieldMapping {
+    private final List<String> written;
     private final List<FieldRule> rules = new ArrayList<>();
     private final List<FieldRule> renamings = new ArrayList<>();
     private final List<RuleMatcher> matchers = new ArrayList<>();
     private final MappedResponses responses;
-    private final RowMapping rows;
+    private final Keys keys;
     private final EventMapping events;
     private final List<String> unexplained = new ArrayList<>();
     private final Set<String> seen = new HashSet<>();
@@ -37,13 +41,11 @@ public final class FieldMapping implements CsvTable.Mapping {
     /** The paths of the maps and lists that hold a field of a rule. */
     private final Set<String> parents = new HashSet<>();
 
-    private final Fields noFields = new Fields();
-
-    private @Nullable ObjLongConsumer<Fields> observer;
     private @Nullable Boolean ofRows;
-    private long linesBefore;
 
-    public FieldMapping(List<String> rules, Keys keys) {
+    FieldMapping(List<String> rules, Keys keys) {
+        this.keys = keys;
+        written = rules;
         for (String rule : rules) {
             this.rules.add(FieldRule.parse(rule));
         }
@@ -61,24 +63,15 @@ public final class FieldMapping implements CsvTable.Mapping {
             }
         }
         responses = new MappedResponses(this.rules, matchers);
-        rows = new RowMapping(responses, keys);
+
         events = new EventMapping(responses, meanings);
     }
 
-    /** The observer receives the records and their lines in place of the reader. */
-    void divert(ObjLongConsumer<Fields> to) {
-        observer = to;
-    }
-
-    /** The same for a sample of the file, in which unknown outcomes stay as they are. */
-    void sample(ObjLongConsumer<Fields> to) {
-        observer = to;
-        responses.sample();
-    }
-
-    /** The records that follow are of a joined file, whose lines are counted on from this one. */
-    void continueAfter(long line) {
-        linesBefore = line;
+    /** A fresh mapping with the same rules, which leaves unknown outcomes as they are. */
+    FieldMapping forSample() {
+        FieldMapping sample = new FieldMapping(written, keys);
+        sample.responses.sample();
+        return sample;
     }
 
     /** What the rules leave open, so that they cannot support a pass. {@link #finish} finds it. */
@@ -86,9 +79,14 @@ public final class FieldMapping implements CsvTable.Mapping {
         return unexplained;
     }
 
-    /** Whether the records stay as they are, so that a reader may take its fast path. */
-    public boolean isIdentity() {
-        return rules.isEmpty() && observer == null;
+    boolean hasRules() {
+        return !rules.isEmpty();
+    }
+
+    /** Whether a rule names the field, or one inside it. */
+    boolean names(String field) {
+        return parents.contains(field)
+                || rules.stream().anyMatch(rule -> rule.field().equals(field));
     }
 
     /** The standard fields that had content where the field that is named in their place was null. */
@@ -100,165 +98,183 @@ public final class FieldMapping implements CsvTable.Mapping {
         return meanings.contains(meaning);
     }
 
-    /** The fields of a record that no scanner has read. */
-    Fields adopt(Map<String, @Nullable Object> record) {
-        return noFields.adopt(record);
-    }
-
-    @Override
-    public @Nullable Fields apply(long line, Fields record) {
-        Fields mapped = rules.isEmpty() ? record : map(linesBefore + line, record);
-        if (observer == null) {
-            return mapped;
+    /** A copy of the table with the rules applied. */
+    Table apply(Table table) {
+        if (rules.isEmpty() || table.size() == 0) {
+            return table.copy(table.size());
         }
-        observer.accept(mapped, line);
-        return null;
-    }
-
-    /** Adds the entries of a map or list to {@code to}; those that {@code opens} accepts get paths such as {@code in.key}. */
-    public static void flatten(
-            String path,
-            @Nullable Object content,
-            BiPredicate<String, Object> opens,
-            Map<String, @Nullable Object> to) {
-        if (content instanceof Map<?, ?> map && (path.isEmpty() || opens.test(path, map))) {
-            String prefix = path.isEmpty() ? "" : path + ".";
-            map.forEach((name, inner) -> flatten(prefix + JepsenEvents.name(name), inner, opens, to));
-        } else if (content instanceof List<?> list && opens.test(path, list)) {
-            for (int i = 0; i < list.size(); i++) {
-                flatten(path + "." + i, list.get(i), opens, to);
-            }
-        } else {
-            to.put(path, content);
-        }
-    }
-
-    private Fields flattened(Fields record) {
-        // A field without a name is opened like the record itself.
-        if (parents.isEmpty() && !record.containsKey("")) {
-            return record;
-        }
-        Map<String, @Nullable Object> flat = new LinkedHashMap<>();
-        flatten("", record, (path, inner) -> parents.contains(path), flat);
-        return adopt(flat);
-    }
-
-    /** The standard fields that the rules fill, each with its content. */
-    private Fields renamed(Fields from) {
-        Fields renamed = noFields.copy();
-        for (int i = 0; i < renamings.size(); i++) {
-            FieldRule rule = renamings.get(i);
-            String name = rule.meaning().equals("order") ? "time" : rule.meaning();
-            int position = from.position(rule.field());
-            if (position >= 0) {
-                seen.add(rule.field());
-                if (!name.equals("ignore")
-                        && (renamed.isEmpty()
-                                || FieldRule.text(renamed.get(name)).isEmpty())) {
-                    renamed.put(name, from.at(position));
-                }
-            } else if (name.equals("output") && hasNullParent(from, rule.field())) {
-                renamed.putIfAbsent(name, null);
-            }
-        }
-        return renamed;
-    }
-
-    private void replace(Fields record, Fields renamed) {
-        for (int i = 0; i < renamings.size(); i++) {
-            record.remove(renamings.get(i).field());
-        }
-        for (int at = 0; at < renamed.size(); at++) {
-            Object standard = record.put(renamed.name(at), renamed.at(at));
-            if (renamed.at(at) == null && !FieldRule.text(standard).isEmpty()) {
-                responses.noteShadowed(renamed.name(at));
-            }
-        }
-    }
-
-    private Fields map(long line, Fields record) {
-        Fields to = flattened(record);
-        // A rule with a content may name a field as it is written, or as it is renamed.
-        Fields from = matchers.isEmpty() ? to : to.copy();
-        Fields renamed = renamed(to);
-        replace(to, renamed);
-        if (!matchers.isEmpty()) {
-            renamed.forEach(from::putIfAbsent);
-        }
-        boolean isRow = ofRows != null ? ofRows : !has("invoke") && JsonHistoryReader.isRow(to);
-        ofRows = isRow;
-        Header header = to.header();
-        List<RuleMatcher> matched = matchers.isEmpty() ? List.of() : match(from, to, header);
-        if (!matched.isEmpty()) {
-            markFunction(to, isRow ? header.name(Column.F) : "f", header, matched);
-        }
-        Object process = to.get(header.name(Column.PROCESS));
-        if (process instanceof Long || !Header.plain(FieldRule.text(process)).equals("nemesis")) {
-            if (isRow) {
-                rows.apply(line, to, header, matched);
-            } else {
-                events.apply(line, to, matched);
+        Set<String> nested = new HashSet<>(parents);
+        nested.add("");
+        Table flat = table.flattened(nested, (path, inner) -> parents.contains(path));
+        Table to = flat.copy(flat.size());
+        renamings.forEach(rule -> to.remove(rule.field()));
+        Map<String, Field> renamed = renamed(flat);
+        renamed.forEach((name, field) -> replace(to, name, field));
+        ofRows = ofRows != null ? ofRows : !has("invoke") && JsonHistoryReader.isRow(to.record(0));
+        Batch batch = new Batch(flat, renamed, to, ofRows);
+        for (int record = 0; record < to.size(); record++) {
+            try {
+                batch.map(record);
+            } catch (IllegalArgumentException e) {
+                throw new BadInput(to.line(record), String.valueOf(e.getMessage()));
             }
         }
         return to;
     }
 
-    private static void markFunction(Fields record, String f, Header header, List<RuleMatcher> matched) {
-        for (RuleMatcher matcher : matched) {
-            if (Functions.KNOWN.contains(matcher.rule.meaning())) {
-                record.put(f, matcher.rule.meaning());
-                break;
+    /** The standard fields that the rules fill. Of several fields with one meaning, the first that is not empty counts. */
+    private Map<String, Field> renamed(Table from) {
+        Map<String, Field> renamed = new LinkedHashMap<>();
+        for (FieldRule rule : renamings) {
+            String name = rule.meaning().equals("order") ? "time" : rule.meaning();
+            Field source = from.field(rule.field());
+            if (source.count(from.size()) > 0) {
+                seen.add(rule.field());
+            }
+            Field earlier = name.equals("ignore") ? null : renamed.putIfAbsent(name, source.copy());
+            for (int record = 0; earlier != null && record < from.size(); record++) {
+                if (source.has(record) && FieldRule.text(earlier.get(record)).isEmpty()) {
+                    earlier.take(record, source);
+                }
+            }
+            if (name.equals("output")) {
+                takeNullParents(from, rule.field(), Objects.requireNonNull(renamed.get(name)));
             }
         }
-        if (says(matched, "fail")
-                && Functions.QUERIES.contains(Functions.standard(FieldRule.text(record.get(f))))
-                && FieldRule.isSet(record.get(header.name(header.has(Column.RESULT) ? Column.RESULT : Column.VALUE)))) {
-            // A read that returned a value has not failed just because it leaves a flag empty.
-            matched.removeIf(
-                    matcher -> matcher.rule.meaning().equals("fail") && matcher.rule.isFlag() && !matcher.hasContent());
-        }
+        return renamed;
     }
 
-    /** Also removes the fields that the rules account for, so that they are not reported as ignored. */
-    private List<RuleMatcher> match(Fields from, Fields to, Header header) {
-        if (header.has(Column.ERROR)) {
-            from.putIfAbsent("error", to.get(header.name(Column.ERROR)));
-        }
-        List<RuleMatcher> matched = new ArrayList<>();
-        for (int i = 0; i < matchers.size(); i++) {
-            RuleMatcher matcher = matchers.get(i);
-            String field = matcher.rule.field();
-            int position = from.position(field);
-            boolean holds = matcher.matches(from.at(position));
-            if (holds) {
-                matched.add(matcher);
-            }
-            if (position >= 0) {
-                seen.add(field);
-            }
-            if ((holds || matcher.rule.isFlag()) && header.ignored().contains(field)) {
-                to.remove(field);
-            }
-        }
-        return matched;
-    }
-
-    private static boolean hasNullParent(Fields record, String path) {
+    /** An output is null where a map that would hold it is. */
+    private static void takeNullParents(Table from, String path, Field outputs) {
         for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', dot + 1)) {
-            if (record.getOrDefault(path.substring(0, dot), "") == null) {
-                return true;
+            Field parent = from.field(path.substring(0, dot));
+            for (int record = 0; record < from.size(); record++) {
+                if (!outputs.has(record) && parent.code(record) == Cells.NULL) {
+                    outputs.set(record, Cells.NULL);
+                }
             }
         }
-        return false;
+    }
+
+    /** A standard field keeps its content where the record lacks the one that is named in its place. */
+    private void replace(Table table, String name, Field renamed) {
+        Field standard = table.field(name);
+        for (int record = standard.count(table.size()) == 0 ? table.size() : 0; record < table.size(); record++) {
+            if (!renamed.has(record)) {
+                renamed.take(record, standard);
+            } else if (renamed.code(record) == Cells.NULL
+                    && !FieldRule.text(standard.get(record)).isEmpty()) {
+                responses.noteShadowed(name);
+            }
+        }
+        table.put(name, renamed);
+    }
+
+    /** A rule with a content, and where it finds its field: as that is written, or as it is renamed. */
+    private record Place(RuleMatcher matcher, Meanings<Match> matches, Field written, Field renamed, Field mapped) {}
+
+    /** Applies the rules with contents to the records of one table, whose fields have been renamed. */
+    private final class Batch {
+        private final Rows rows;
+        private final Spellings words;
+        private final boolean isOfRows;
+        private final RowMapping ofRow;
+        private final EventMapping.Batch ofEvent;
+        private final List<Place> places = new ArrayList<>();
+
+        Batch(Table written, Map<String, Field> renamed, Table to, boolean isOfRows) {
+            this.isOfRows = isOfRows;
+            rows = new Rows(to);
+            words = new Spellings(to);
+            ofRow = new RowMapping(responses, keys, words);
+            ofEvent = events.new Batch(words);
+            for (RuleMatcher matcher : matchers) {
+                String name = matcher.rule.field();
+                Field asRenamed = renamed.getOrDefault(name, written.field(name));
+                if (written.field(name).count(to.size()) + asRenamed.count(to.size()) > 0
+                        || (name.equals("error") && rows.has(Column.ERROR))) {
+                    seen.add(name);
+                }
+                places.add(new Place(
+                        matcher,
+                        new Meanings<>(to.cells(), matcher::match),
+                        written.field(name),
+                        asRenamed,
+                        to.field(name)));
+            }
+        }
+
+        void map(int record) {
+            Row row = rows.get(record);
+            List<RuleMatcher> matched = places.isEmpty() ? List.of() : match(row);
+            if (!matched.isEmpty()) {
+                markFunction(row, isOfRows ? row.field(Column.F) : words.table.field("f"), matched);
+            }
+            if (rows.table().cells().whole(row.code(Column.PROCESS)) == Cells.NOT_WHOLE
+                    && row.word(Column.PROCESS).equals("nemesis")) {
+                return;
+            }
+            if (isOfRows) {
+                ofRow.apply(row, matched);
+            } else {
+                ofEvent.apply(row, matched);
+            }
+        }
+
+        /** Also removes the fields that the rules account for, so that they are not reported as ignored. */
+        private List<RuleMatcher> match(Row row) {
+            List<RuleMatcher> matched = new ArrayList<>();
+            for (Place place : places) {
+                if (place.matcher.meet(place.matches.of(code(place, row)))) {
+                    matched.add(place.matcher);
+                }
+            }
+            for (Place place : places) {
+                FieldRule rule = place.matcher.rule;
+                if ((rule.isFlag() || matched.contains(place.matcher))
+                        && row.header().ignored().contains(rule.field())) {
+                    place.mapped.remove(row.record());
+                }
+            }
+            return matched;
+        }
+
+        private int code(Place place, Row row) {
+            int code = place.written.code(row.record());
+            code = Cells.isNull(code) ? place.renamed.code(row.record()) : code;
+            return Cells.isNull(code) && place.matcher.rule.field().equals("error") ? row.code(Column.ERROR) : code;
+        }
+
+        private void markFunction(Row row, Field functions, List<RuleMatcher> matched) {
+            // A completion that lacks the flag of a function has that of its invocation.
+            boolean completes = !isOfRows
+                    && !says(matched, "invoke")
+                    && !words.of(words.table.field("type"), row.record()).text().equalsIgnoreCase("invoke");
+            for (RuleMatcher matcher : matched) {
+                if (Functions.KNOWN.contains(matcher.rule.meaning())
+                        && (matcher.hasContent() || !matcher.rule.isFlag() || !completes)) {
+                    functions.put(row.record(), matcher.rule.meaning());
+                    break;
+                }
+            }
+            if (says(matched, "fail")
+                    && Functions.QUERIES.contains(
+                            words.of(functions, row.record()).function())
+                    && FieldRule.isSet(row.get(row.header().has(Column.RESULT) ? Column.RESULT : Column.VALUE))) {
+                // A read that returned a value has not failed just because it leaves a flag empty.
+                matched.removeIf(matcher ->
+                        matcher.rule.meaning().equals("fail") && matcher.rule.isFlag() && !matcher.hasContent());
+            }
+        }
     }
 
     /** Notes what became of the rules. A misspelled flag would be false in every record, and a misspelled key would merge all keys. */
-    public void finish(HistoryDraft to) {
+    void finish(HistoryDraft to) {
         if (rules.isEmpty()) {
             return;
         }
         to.traits.add(Trait.ANY_SPELLING);
-        if (rows.hasEmptyReads()) {
+        if (responses.hasEmptyReads) {
             to.traits.add(Trait.EMPTY_READS);
         }
         // A rule that found nothing may be misspelled, but that matters only if the file has something left to mean.

@@ -2,6 +2,7 @@ package dev.minos.history.internal.format;
 
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.edn.Edn;
 import dev.minos.history.internal.rows.Header;
 import dev.minos.history.internal.rows.IsoTime;
 import java.util.List;
@@ -111,6 +112,6 @@ public record FieldRule(
     }
 
     public static String text(@Nullable Object content) {
-        return content == null ? "" : JepsenEvents.name(content).strip();
+        return content == null ? "" : Edn.name(content).strip();
     }
 }

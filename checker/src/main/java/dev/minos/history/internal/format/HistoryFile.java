@@ -10,32 +10,57 @@ import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.HistoryDraft.Trait;
 import dev.minos.history.internal.column.Sources;
 import dev.minos.history.internal.convention.Conventions;
-import dev.minos.history.internal.rows.CsvTable;
-import dev.minos.history.internal.rows.Fields;
+import dev.minos.history.internal.table.Table;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.TextInput;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a file with the reader of its format and the rules of {@code --field}.
  *
  * @param joined all files of a joined history, from {@code file} on; empty if it is not joined
+ * @param kept the records of the file, which the readings {@link #with} other rules share
  */
-public record HistoryFile(Path file, ReadOptions options, List<String> fields, List<Path> joined) {
+public record HistoryFile(Path file, ReadOptions options, List<String> fields, List<Path> joined, Kept kept) {
     /** Why a file is refused for a model of the user's own. */
     public static final String FALSE_RESULT = "\"result\" is false, which may be an output or a failure";
 
     public HistoryFile(Path file, ReadOptions options, List<String> fields) {
         this(file, options, fields, List.of());
+    }
+
+    public HistoryFile(Path file, ReadOptions options, List<String> fields, List<Path> joined) {
+        this(file, options, fields, joined, new Kept());
+    }
+
+    /** Holds the records of a file for as long as there is memory for them. Its lock serializes the readings. */
+    public static final class Kept {
+        private SoftReference<@Nullable FileTable> records = new SoftReference<>(null);
+        private boolean hadRules;
+
+        /** Null unless records are kept that a reading with rules, or one without, would get. */
+        private @Nullable FileTable get(boolean hasRules) {
+            FileTable read = records.get();
+            return read != null && (read.isForAnyRules() || hadRules == hasRules) ? read : null;
+        }
+
+        private void set(FileTable read, boolean hasRules) {
+            records = new SoftReference<>(read);
+            hadRules = hasRules;
+        }
     }
 
     /**
@@ -73,20 +98,59 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
 
     /** The same with further notes. */
     public Report read(Naming naming, LongConsumer bytesRead, List<String> notes) throws IOException {
-        if (!joined.isEmpty()) {
-            return JoinedFiles.read(this, naming, notes);
-        }
-        FieldMapping mapping = mapping();
-        HistoryDraft draft = parse(mapping, bytesRead);
-        try {
-            mapping.finish(draft);
-            return report(draft, mapping, naming, notes);
-        } catch (BadInput e) {
-            throw new HistoryFormatException(file.toString(), e.line(), String.valueOf(e.getMessage()));
+        synchronized (kept) {
+            Map<String, TornLine> refused = new HashMap<>();
+            while (true) {
+                try {
+                    return read(naming, bytesRead, notes, refused);
+                } catch (HistoryFormatException e) {
+                    // The torn last row of a joined file is left out if it is refused.
+                    TornLine last = joined.isEmpty() ? null : TornLine.of(e);
+                    if (last == null
+                            || detect(Path.of(e.file())).closestFormat() != Format.CSV
+                            || refused.put(e.file(), last) != null) {
+                        throw e;
+                    }
+                }
+            }
         }
     }
 
-    Report report(HistoryDraft draft, FieldMapping mapping, Naming naming, List<String> notes) {
+    private Report read(Naming naming, LongConsumer bytesRead, List<String> notes, Map<String, TornLine> refused)
+            throws IOException {
+        FieldMapping mapping = mapping();
+        boolean hasRules = mapping.hasRules();
+        FileTable read = refused.isEmpty() ? kept.get(hasRules) : null;
+        if (read == null && !joined.isEmpty()) {
+            read = JoinedFiles.read(this, hasRules, refused);
+        }
+        try {
+            HistoryDraft draft = read == null ? parse(mapping, bytesRead) : draft(read, mapping);
+            Report report = report(draft, mapping, naming, notes);
+            if (read != null) {
+                kept.set(read, hasRules);
+            }
+            return report;
+        } catch (BadInput e) {
+            throw (read == null ? Sources.NONE : read.sources())
+                    .refusal(file.toString(), e.line(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private HistoryDraft draft(FileTable read, FieldMapping mapping) throws IOException {
+        Format format = formatFor(read.format(), mapping.hasRules());
+        synchronized (read.table().cells()) {
+            return marked(
+                    new TableReading(format, options.forFile(file), mapping, !joined.isEmpty()).finish(read), format);
+        }
+    }
+
+    /** With rules, events need not be on a line each. */
+    private static Format formatFor(Format format, boolean hasRules) {
+        return hasRules && format == Format.JSONL ? Format.JSON : format;
+    }
+
+    private Report report(HistoryDraft draft, FieldMapping mapping, Naming naming, List<String> notes) {
         interpret(draft, naming, options.forFile(file).keys());
         notes.forEach(draft::note);
         var read = draft.columns;
@@ -147,45 +211,69 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
 
     public HistoryFile with(List<String> rules) {
         return new HistoryFile(
-                file, options, Stream.concat(fields.stream(), rules.stream()).toList(), joined);
+                file, options, Stream.concat(fields.stream(), rules.stream()).toList(), joined, kept);
     }
 
-    /** Passes the records of each file and their lines to the observer, up to the first error. */
-    public void sample(ObjLongConsumer<Fields> observer) throws IOException {
-        FieldMapping mapping = mapping();
-        mapping.sample(observer);
-        for (HistoryFile part : parts()) {
-            try {
-                if (hasNamedFields(part.format())) {
-                    part.parse(mapping, bytes -> {});
+    /**
+     * The records of the file or the joined files with the rules applied, up to the first mistake in the syntax. Unknown
+     * outcomes stay as they are. The table is empty if the fields of the format have no names.
+     */
+    public Table table() throws IOException {
+        synchronized (kept) {
+            FileTable read = kept.records.get();
+            if (read == null || (read.refusal() != null && !kept.hadRules)) {
+                read = joined.isEmpty() ? records() : JoinedFiles.read(this, true, Map.of());
+                kept.set(read, true);
+            }
+            synchronized (read.table().cells()) {
+                try {
+                    return mapping().forSample().apply(read.table());
+                } catch (BadInput beyondALimit) {
+                    return read.table().copy(0);
                 }
-            } catch (HistoryFormatException stopped) {
-                // The records up to here are sample enough.
             }
         }
     }
 
-    List<HistoryFile> parts() {
-        return (joined.isEmpty() ? Stream.of(file) : joined.stream())
-                .map(part -> new HistoryFile(part, options, fields))
-                .toList();
+    /** Passes the records of the {@link #table} and their lines to the observer. */
+    public void sample(ObjLongConsumer<Map<String, @Nullable Object>> observer) throws IOException {
+        Table table = table();
+        for (int record = 0; record < table.size(); record++) {
+            observer.accept(table.record(record), table.line(record));
+        }
     }
 
-    FieldMapping mapping() {
+    private FileTable records() throws IOException {
+        Format format = Format.JSON;
+        Table table = FileTable.tableFor(format);
+        HistoryFormatException refusal = null;
+        try (BufferedInputStream in = TextInput.open(file)) {
+            format = formatFor(format(), true);
+            table = FileTable.tableFor(format);
+            if (hasNamedFields(format)) {
+                return FileTable.read(format, in, file.toString(), BlockOptions.DEFAULT, true, table);
+            }
+        } catch (HistoryFormatException e) {
+            refusal = e;
+        } catch (ZipException | EOFException e) {
+            refusal = damaged(file, e);
+        }
+        return new FileTable(format, table, List.of(), List.of(), Sources.NONE, refusal, false);
+    }
+
+    private FieldMapping mapping() {
         return new FieldMapping(fields, options.forFile(file).keys());
     }
 
-    HistoryDraft parse(FieldMapping mapping, LongConsumer bytesRead) throws IOException {
+    private HistoryDraft parse(FieldMapping mapping, LongConsumer bytesRead) throws IOException {
         try (BufferedInputStream in = TextInput.open(file, bytesRead)) {
             FormatDetection content = new FormatDetection(TextInput.sample(in));
             Format format = options.format() == null ? content.format() : options.format();
-            if (!mapping.isIdentity()) {
-                format = format == Format.JSONL ? Format.JSON : format == null ? content.closestFormat() : format;
-            }
-            if (format == null) {
+            if (format == null && !mapping.hasRules()) {
                 throw new HistoryFormatException(file.toString(), 1, content.problem());
             }
-            return read(format, in, file.toString(), options.forFile(file), BlockOptions.DEFAULT, mapping);
+            format = formatFor(format == null ? content.closestFormat() : format, mapping.hasRules());
+            return read(format, in, file.toString(), options.forFile(file), BlockOptions.DEFAULT, mapping, kept);
         } catch (ZipException | EOFException e) {
             throw damaged(file, e);
         }
@@ -200,48 +288,56 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
     public static HistoryDraft read(
             Format format, BufferedInputStream in, String file, ReadOptions reading, BlockOptions blocks)
             throws IOException {
-        HistoryDraft draft = read(format, in, file, reading, blocks, new FieldMapping(List.of(), reading.keys()));
         try {
+            FieldMapping mapping = new FieldMapping(List.of(), reading.keys());
+            HistoryDraft draft = read(format, in, file, reading, blocks, mapping, new Kept());
             interpret(draft, Naming.AS_WRITTEN, reading.keys());
+            return draft;
         } catch (BadInput e) {
             throw new HistoryFormatException(file, e.line(), String.valueOf(e.getMessage()));
         }
-        return draft;
     }
 
     private static HistoryDraft read(
             Format format,
             BufferedInputStream in,
             String file,
-            ReadOptions reading,
+            ReadOptions options,
             BlockOptions blocks,
-            FieldMapping mapping)
+            FieldMapping mapping,
+            Kept kept)
             throws IOException {
-        if (!mapping.isIdentity() && !hasNamedFields(format)) {
+        if (hasNamedFields(format)) {
+            Table table = FileTable.tableFor(format);
+            TableReading reading = new TableReading(format, options, mapping, false);
+            table.afterEachBatch(() -> reading.stream(table));
+            FileTable read = FileTable.read(format, in, file, blocks, mapping.hasRules(), table);
+            table.afterEachBatch(() -> {});
+            if (!reading.hasStreamed()) {
+                kept.set(read, mapping.hasRules());
+            }
+            return marked(reading.finish(read), format);
+        } else if (mapping.hasRules()) {
             throw new IllegalArgumentException(
                     "--field does not apply to " + format.label() + ", whose fields have no names");
         }
-        try {
-            HistoryDraft draft = switch (format) {
-                case JSONL -> new JsonlReader(in, reading, blocks).read();
-                case JEPSEN_EDN, PORCUPINE_KV -> new EdnHistoryReader(in, reading, format, blocks, mapping).read();
-                case JEPSEN_TXT, JEPSEN_LOG -> new JepsenLineReader(in, reading, format, blocks).read();
-                case JSON -> new JsonHistoryReader(in, reading, blocks, mapping).read();
-                case CSV -> RowHistory.of(CsvTable.read(in, mapping.isIdentity() ? null : mapping), reading);
-                case PLUME -> new PlumeReader(in, blocks).read();
-            };
-            draft.format = format;
-            if (format == Format.PORCUPINE_KV
-                    || format == Format.JEPSEN_EDN
-                    || format == Format.JEPSEN_TXT
-                    || format == Format.JEPSEN_LOG) {
-                draft.values.markAsEdn();
-                draft.keys.markAsEdn();
-            }
-            return draft;
-        } catch (BadInput e) {
-            throw new HistoryFormatException(file, e.line(), String.valueOf(e.getMessage()));
+        return marked(
+                format == Format.PLUME
+                        ? new PlumeReader(in, blocks).read()
+                        : new JepsenLineReader(in, options, format, blocks).read(),
+                format);
+    }
+
+    private static HistoryDraft marked(HistoryDraft draft, Format format) {
+        draft.format = format;
+        if (format == Format.PORCUPINE_KV) {
+            draft.traits.add(Trait.ANY_SPELLING);
         }
+        if (!isHomeMade(format) && format != Format.PLUME) {
+            draft.values.markAsEdn();
+            draft.keys.markAsEdn();
+        }
+        return draft;
     }
 
     public static FormatDetection detect(Path file) throws IOException {
@@ -253,7 +349,7 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
     }
 
     /** {@link GZIPInputStream} tells of data cut short by the end of the file, with or without a word. */
-    private static HistoryFormatException damaged(Path file, IOException e) {
+    static HistoryFormatException damaged(Path file, IOException e) {
         String how = e instanceof EOFException ? "it ends too early" : "its data is corrupt";
         return new HistoryFormatException(file.toString(), 1, "a damaged gzip file: " + how);
     }

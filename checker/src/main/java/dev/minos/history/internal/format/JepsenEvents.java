@@ -6,6 +6,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.Values;
 import dev.minos.history.internal.column.EdnText;
+import dev.minos.history.internal.column.Ground;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.convention.IndependentValue;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code :fail} means that the operation did not happen, whatever its error says.
  * </ul>
  *
- * Events that break the contract are refused with an {@link IllegalArgumentException}.
+ * Events that break the contract are refused with a {@link BadInput}.
  */
 public final class JepsenEvents {
     /** A field whose name starts like this, such as {@code fencing_token}, is the field {@code token}. */
@@ -60,8 +61,10 @@ public final class JepsenEvents {
     /** The operations whose invocation was {@code [key value]}. */
     private final BitSet keyInValue = new BitSet();
 
-    private final FieldMapping mapping;
-    private final @Nullable TimeOrder byTime;
+    private final boolean namesExpected;
+    /** Whether a process may go on after an indeterminate operation. */
+    private final boolean goesOn;
+
     private final IsoTime.Parser isoTimes = new IsoTime.Parser();
     private int indexed;
 
@@ -115,31 +118,25 @@ public final class JepsenEvents {
         long token = -1;
         long version = -1;
         int index = -1;
+        int record = -1;
+        /** The ordinal of a {@link Ground}. */
+        short ground;
+
         long line;
 
         Raw(long line) {
             this.line = line;
         }
 
-        /** Unknown fields are the test's own, and so are optional ones with an unexpected type. */
+        /** Takes a field that {@link EventRecords} does not fill. Unknown fields are the test's own, and so are optional ones with an unexpected type. */
         void put(String field, @Nullable Object content) {
             switch (field) {
-                case "process" ->
-                    process = content instanceof String text && text.matches("\\d{1,9}")
-                            ? (Object) Long.valueOf(text)
-                            : content;
-                case "type" -> type = content;
-                case "f" -> f = content;
-                case "value" -> value = content;
-                case "key" -> key = content;
                 case "expected" -> expected = content;
                 case "error" -> error = content == null ? error : content;
                 case "err" -> error = error == null ? content : error;
                 case "node" -> node = scalar(content);
                 case "mode" -> mode = scalar(content);
                 case "resent" -> resent = content instanceof String causes ? causes : null;
-                case "time" -> time = content;
-                case "index" -> index = content instanceof Long n && n == n.intValue() ? n.intValue() : -1;
                 case "version" -> version = content instanceof Long n ? n : -1;
                 case "token" -> token = content instanceof Long n ? n : -1;
                 case "final?", SEEK -> isFinal |= Boolean.TRUE.equals(content);
@@ -165,22 +162,22 @@ public final class JepsenEvents {
         }
     }
 
-    JepsenEvents(ReadOptions reading, Format format, FieldMapping mapping) {
-        this.mapping = mapping;
-        byTime = mapping.has("order") ? new TimeOrder() : null;
+    JepsenEvents(ReadOptions reading, Format format, boolean namesExpected, boolean goesOn) {
+        this.namesExpected = namesExpected;
+        this.goesOn = goesOn;
         keys = reading.keys();
         timeUnit = reading.timeUnit();
         keyFields = format == Format.JEPSEN_EDN ? new KeyFields(to) : null;
         isJson = format == Format.JSON || format == Format.JSONL;
     }
 
-    /** Only for events that are sorted by their times. */
-    TimeOrder byTime() {
-        return Objects.requireNonNull(byTime);
+    /** Whether a field of this name has a meaning in an event, or is known to have none. */
+    public static boolean isField(String name) {
+        return FIELDS.contains(name) || name.startsWith(FENCE) || name.equals("err") || name.equals("exception");
     }
 
-    void note(String sentence) {
-        to.note(sentence);
+    HistoryDraft draft() {
+        return to;
     }
 
     boolean hasKeysInValues() {
@@ -188,11 +185,8 @@ public final class JepsenEvents {
     }
 
     HistoryDraft build() {
-        if (byTime != null) {
-            byTime.replay(this::addInFull, to);
-        }
         if (abbreviated != null) {
-            abbreviated.replay(this::addInFull, to::note);
+            abbreviated.replay(this::addInOrder, to::note);
         }
         if (keyFields != null && keys == ReadOptions.Keys.NONE) {
             keyFields.settle();
@@ -221,7 +215,7 @@ public final class JepsenEvents {
     }
 
     static IsoTime isoTime(Object time, IsoTime.Parser isoTimes, String expected) {
-        String text = name(time);
+        String text = Edn.name(time);
         IsoTime parsed = isoTimes.parse(text.startsWith("#inst \"") ? text.substring(7, text.length() - 1) : text);
         if (parsed == null) {
             throw new IllegalArgumentException(
@@ -245,26 +239,32 @@ public final class JepsenEvents {
     }
 
     void add(Raw raw) {
-        if (byTime != null) {
-            byTime.add(raw);
-            return;
-        }
         if (abbreviated == null
                 && to.size() == 0
                 && AbbreviatedEvents.startsWith(raw.type, raw.process, raw.f, raw.value)) {
             abbreviated = new AbbreviatedEvents();
         }
         if (abbreviated == null) {
-            addInFull(raw);
+            addInOrder(raw);
         } else {
             abbreviated.add(raw);
         }
     }
 
+    /** Adds an event that is not abbreviated. */
+    void addInOrder(Raw raw) {
+        try {
+            addInFull(raw);
+        } catch (IllegalArgumentException e) {
+            throw new BadInput(raw.line, String.valueOf(e.getMessage()));
+        }
+    }
+
     private void addInFull(Raw raw) {
         to.line(raw.line);
+        to.record(raw.record);
         String type = type(raw);
-        String f = raw.f == null ? null : name(raw.f);
+        String f = raw.f == null ? null : Edn.name(raw.f);
         if (raw.process == null) {
             throw new IllegalArgumentException("expected a " + term("process"));
         }
@@ -274,7 +274,7 @@ public final class JepsenEvents {
                         "a " + term(f) + " by process " + brief(raw.process) + "; a client's process must be a number");
             }
             int index = raw.index < 0 ? to.events() : raw.index;
-            to.at(nanos(raw)).event(index, name(raw.process), type, f == null ? "" : f, raw.value);
+            to.at(nanos(raw)).event(index, Edn.name(raw.process), type, f == null ? "" : f, raw.value);
             return;
         }
         if (!(raw.process instanceof Long process) || process < 0 || process > Integer.MAX_VALUE) {
@@ -289,7 +289,7 @@ public final class JepsenEvents {
         if (invokes) {
             invoke(process.intValue(), f, raw);
         }
-        to.columns.hasIgnoredFields |= raw.hasIgnoredFields || (raw.expected != null && !mapping.has("expected"));
+        to.columns.hasIgnoredFields |= raw.hasIgnoredFields || (raw.expected != null && !namesExpected);
         to.clock(invokes ? 0 : 1, clock(abbreviated == null ? raw.time : null));
         if (raw.isFinal) {
             to.markFinal(process.intValue());
@@ -301,7 +301,7 @@ public final class JepsenEvents {
 
     /** The type of an event in lower case. */
     private String type(Raw raw) {
-        String written = name(raw.type);
+        String written = Edn.name(raw.type);
         if (isType(written)) {
             return written;
         }
@@ -329,7 +329,7 @@ public final class JepsenEvents {
         if (f.equals(Operation.CAS) && value instanceof List<?> pair && pair.size() == 2) {
             to.invokePair(process, f, key, pair.get(0), pair.get(1));
         } else {
-            to.invokeWhole(process, f, key, value).expecting(mapping.has("expected") ? raw.expected : null);
+            to.invokeWhole(process, f, key, value).expecting(namesExpected ? raw.expected : null);
         }
         if (raw.index >= 0) {
             indexed++;
@@ -365,7 +365,7 @@ public final class JepsenEvents {
                 .version(raw.token >= 0 && f.equalsIgnoreCase("acquire") ? raw.token : raw.version);
         if (type.equals("ok")) {
             to.ok(process, value);
-        } else if (type.equals("info") && (abbreviated != null || !mapping.isIdentity())) {
+        } else if (type.equals("info") && (abbreviated != null || goesOn)) {
             to.unknown(process, error);
         } else if (type.equals("info")) {
             to.info(process, error);
@@ -377,6 +377,7 @@ public final class JepsenEvents {
         } else {
             to.fail(process, error);
         }
+        to.columns.ground.set(open, raw.ground);
         if (raw.resent != null) {
             to.columns.resent.set(open, to.errors.intern(raw.resent));
         }
@@ -450,17 +451,6 @@ public final class JepsenEvents {
     }
 
     private static @Nullable String text(@Nullable Object value) {
-        return value == null ? null : name(value);
-    }
-
-    /** A keyword without its colon, a string, or else the printed form. */
-    static String name(@Nullable Object value) {
-        if (value instanceof String text) {
-            return text;
-        } else if (value instanceof Long || value instanceof Boolean) {
-            return value.toString();
-        }
-        String printed = value instanceof EdnText edn ? edn.text() : Edn.print(value);
-        return value instanceof EdnText && printed.startsWith(":") ? printed.substring(1) : printed;
+        return value == null ? null : Edn.name(value);
     }
 }

@@ -12,7 +12,6 @@ import dev.minos.history.internal.text.Limits;
 import dev.minos.history.internal.text.Lookalikes;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,7 +40,8 @@ public final class JepsenLineReader {
 
     static final int LONGEST_PREFIX = 4096;
 
-    private final LineSource<JepsenEvents.Raw> lines;
+    private final LineSource lines;
+    private final @Nullable JepsenLineScanner scanner;
     private final JepsenEvents events;
     private final Format format;
     /** Whether the last operation ended in free text, which the next lines may continue. */
@@ -52,8 +52,9 @@ public final class JepsenLineReader {
     /** The format is {@link Format#JEPSEN_TXT} or {@link Format#JEPSEN_LOG}. */
     public JepsenLineReader(InputStream in, ReadOptions reading, Format format, BlockOptions options) {
         this.format = format;
-        events = new JepsenEvents(reading, format, new FieldMapping(List.of(), reading.keys()));
-        lines = new LineSource<>(in, options, () -> new JepsenLineScanner(format));
+        events = new JepsenEvents(reading, format, false, false);
+        lines = new LineSource(in, options);
+        scanner = options.scans() ? new JepsenLineScanner(format) : null;
     }
 
     static boolean isText(String sample) {
@@ -66,7 +67,7 @@ public final class JepsenLineReader {
 
     public HistoryDraft read() throws IOException {
         while (lines.next()) {
-            JepsenEvents.Raw scanned = lines.scanned();
+            JepsenEvents.Raw scanned = scanner == null ? null : scanner.scan(lines.buffer(), lines.from(), lines.to());
             try {
                 if (scanned != null) {
                     addScanned(scanned);

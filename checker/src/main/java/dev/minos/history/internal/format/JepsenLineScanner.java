@@ -2,17 +2,17 @@ package dev.minos.history.internal.format;
 
 import dev.minos.history.Format;
 import dev.minos.history.internal.block.ByteSearch;
-import dev.minos.history.internal.block.LineSource;
 import dev.minos.history.internal.edn.EdnScanner;
+import dev.minos.history.internal.format.JepsenEvents.Raw;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The fast path of {@link JepsenLineReader}: a client's event with a common form as its value and no error column, after
  * the name of Jepsen's logger or, in {@code history.txt}, at the start of the line. {@code FastPathProperties} holds it to
- * the general path. One thread at a time.
+ * the general path. One thread.
  */
-final class JepsenLineScanner implements LineSource.LineScanner<JepsenEvents.Raw> {
+final class JepsenLineScanner {
     private static final String OLD_LOGGER = "jepsen.util -";
     private static final List<String> LOGGERS =
             List.of(OLD_LOGGER, "jepsen.util:", "jepsen.util", "jepsen.print:", "jepsen.print", "jepsen.print -");
@@ -26,8 +26,8 @@ final class JepsenLineScanner implements LineSource.LineScanner<JepsenEvents.Raw
         this.format = format;
     }
 
-    @Override
-    public JepsenEvents.@Nullable Raw scan(byte[] line, int from, int to) {
+    /** Null leaves the line to the general path. */
+    JepsenEvents.@Nullable Raw scan(byte[] line, int from, int to) {
         int type = firstKeyword(line, from, to);
         if (type < 0 || to - from > LONGEST_LINE) {
             return null;

@@ -3,16 +3,11 @@ package dev.minos.history.internal.format;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.minos.history.Format;
-import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.block.BlockOptions;
 import dev.minos.history.internal.block.ScannedInput;
-import dev.minos.history.internal.column.HistoryDraft;
-import dev.minos.history.internal.edn.EdnReader;
 import dev.minos.history.internal.rows.Column;
-import dev.minos.history.internal.rows.Fields;
 import dev.minos.history.internal.rows.Header;
-import dev.minos.history.internal.rows.Table;
+import dev.minos.history.internal.table.Table;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.JsonErrors;
 import dev.minos.history.internal.text.RecordReader;
@@ -21,42 +16,37 @@ import java.io.InputStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads JSON objects, in an array or one after the other, however they are laid out in lines. The first object decides
- * whether they are events or whole operations. One thread, one file.
+ * Reads JSON objects, in an array or one after the other, however they are laid out in lines.
+ * One thread, one file.
  */
-public final class JsonHistoryReader {
+final class JsonHistoryReader {
     /** An object with an array under one of these names, and no {@code f} before it, wraps the history. */
     static final Set<String> WRAPPERS = Set.of("history", "events", "operations", "ops", "rows");
 
-    private final ScannedInput<JsonElementScanner.Scanned> input;
+    private final ScannedInput input;
+    private final JsonScanner objects;
+    private final ScannedInput.Scanner elements = this::scanElement;
     private final RecordReader text;
     private final JsonParser parser;
-    private final ReadOptions reading;
-    private final JepsenEvents events;
-    private final Table table = new Table();
-    private final FieldMapping mapping;
+    private final Table table;
     private boolean started;
-    private boolean ofRows;
+    private boolean inArray;
 
-    /** Read by the threads that scan. */
-    private volatile boolean hasStandardEvents;
-    /** The line ends that the parser did not see. */
+    /** The line ends that the parser did not see, and those before the latest object that was scanned. */
     private long linesScanned;
 
-    public JsonHistoryReader(InputStream in, ReadOptions reading, BlockOptions options, FieldMapping mapping)
-            throws IOException {
-        this.mapping = mapping;
-        this.reading = reading;
-        input = new ScannedInput<>(in, '}', options, () -> new JsonElementScanner(() -> hasStandardEvents));
+    private int lineEnds;
+
+    JsonHistoryReader(InputStream in, BlockOptions options, Table table) throws IOException {
+        this.table = table;
+        input = new ScannedInput(in, options);
+        objects = new JsonScanner();
         text = new RecordReader(input);
         parser = Json.lenientParser(text);
-        events = new JepsenEvents(reading, Format.JSON, mapping);
     }
 
     /** Whether an object is a whole operation: it has a start time, and is neither an invocation nor a nemesis event. */
@@ -76,7 +66,7 @@ public final class JsonHistoryReader {
                 || (header.isOfOperations() && header.has(Column.VALUE));
     }
 
-    public HistoryDraft read() throws IOException {
+    void read() throws IOException {
         try (parser) {
             try {
                 while (parser.nextToken() != null) {
@@ -91,7 +81,6 @@ public final class JsonHistoryReader {
                 throw new BadInput(parser.currentLocation().getLineNr() + linesScanned, JsonErrors.describe(e));
             }
         }
-        return ofRows ? RowHistory.of(table, reading) : events.build();
     }
 
     private void array() throws IOException {
@@ -104,24 +93,35 @@ public final class JsonHistoryReader {
     /** The parser stands after a closing brace, and no read goes past one, so it holds no text beyond it. */
     private void addScanned() throws IOException {
         long parsedLines = parser.currentLocation().getLineNr();
-        boolean inArray = parser.getParsingContext().inArray();
-        Predicate<JsonElementScanner.Scanned> fits = scanned -> scanned.followsComma() == inArray;
-        for (var scanned = input.take(fits); scanned != null; scanned = input.take(fits)) {
-            linesScanned += scanned.lineEnds();
-            text.addLines(scanned.lineEnds());
-            long line = parsedLines + linesScanned;
-            JepsenEvents.Raw raw = scanned.raw();
-            try {
-                if (raw == null) {
-                    add(line, Objects.requireNonNull(scanned.fields()));
-                } else {
-                    raw.line = line;
-                    addEvent(raw);
-                }
-            } catch (IllegalArgumentException e) {
-                throw new BadInput(line, String.valueOf(e.getMessage()));
+        inArray = parser.getParsingContext().inArray();
+        while (input.scan(elements)) {
+            linesScanned += lineEnds;
+            text.addLines(lineEnds);
+            started = true;
+            table.add(parsedLines + linesScanned);
+        }
+    }
+
+    private int scanElement(byte[] bytes, int from, int to) {
+        lineEnds = 0;
+        int next = skipBlanks(bytes, from, to);
+        if (inArray != (next < to && bytes[next] == ',')) {
+            return -1;
+        }
+        return objects.scan(bytes, inArray ? skipBlanks(bytes, next + 1, to) : next, to, table);
+    }
+
+    private int skipBlanks(byte[] bytes, int from, int to) {
+        int at = from;
+        for (; at < to; at++) {
+            boolean beforeLineFeed = bytes[at] == '\r' && at + 1 < to && bytes[at + 1] == '\n';
+            if (bytes[at] == '\n') {
+                lineEnds++;
+            } else if (bytes[at] != ' ' && bytes[at] != '\t' && !beforeLineFeed) {
+                break;
             }
         }
+        return at;
     }
 
     private void object() throws IOException {
@@ -148,60 +148,11 @@ public final class JsonHistoryReader {
                 }
             }
             if (!wraps) {
-                add(line, mapping.adopt(fields));
+                started = true;
+                table.add(line, fields);
             }
         } catch (IllegalArgumentException e) {
             throw new BadInput(line, String.valueOf(e.getMessage()));
         }
-    }
-
-    private void add(long line, Fields record) {
-        Fields fields = mapping.apply(line, record);
-        if (fields == null) {
-            return;
-        }
-        if (!started) {
-            started = true;
-            ofRows = isRow(fields);
-            hasStandardEvents = !ofRows && mapping.isIdentity();
-        }
-        if (ofRows) {
-            table.add(line, fields);
-        } else {
-            addEvent(event(line, fields));
-        }
-    }
-
-    static JepsenEvents.Raw event(long line, Map<String, @Nullable Object> fields) {
-        JepsenEvents.Raw raw = new JepsenEvents.Raw(line);
-        fields.forEach((name, value) -> raw.put(name, tidied(name, value)));
-        return raw;
-    }
-
-    private void addEvent(JepsenEvents.Raw raw) {
-        if (raw.type == null) {
-            throw new IllegalArgumentException(
-                    "expected a field \"type\" (an event), or \"start\" and \"end\" (a whole operation)");
-        }
-        events.add(raw);
-    }
-
-    /** Home-made recorders pad names, and print 64-bit numbers as text. Values stay as they are. */
-    static @Nullable Object tidied(String name, @Nullable Object value) {
-        if (!(value instanceof String || value instanceof Double)) {
-            return value;
-        }
-        return switch (name) {
-            case "type" -> value.toString().strip();
-            case "process", "index" -> {
-                String text = value.toString().strip();
-                yield text.matches("\\d{1,19}(\\.0)?") ? EdnReader.whole(text.replace(".0", "")) : value;
-            }
-            case "time" -> {
-                String text = value.toString().strip();
-                yield text.length() <= 19 && text.matches("\\d+") ? EdnReader.whole(text) : value;
-            }
-            default -> value;
-        };
     }
 }

@@ -5,68 +5,55 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.async.ByteArrayFeeder;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import dev.minos.history.Format;
-import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.block.BlockOptions;
 import dev.minos.history.internal.block.LineSource;
-import dev.minos.history.internal.column.HistoryDraft;
-import dev.minos.history.internal.format.JepsenEvents.Raw;
+import dev.minos.history.internal.table.Table;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.JsonErrors;
 import dev.minos.history.internal.text.Limits;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@code history.jsonl}: one event on each line, of which the last may be torn. One thread, one file. */
 final class JsonlReader {
-    private final ReadOptions.Keys keys;
-    private final LineSource<Raw> lines;
-    private final JepsenEvents events;
+    private final LineSource lines;
+    private final JsonScanner scanner = new JsonScanner();
+    private final boolean scans;
+    private final Table table;
 
-    JsonlReader(InputStream in, ReadOptions reading, BlockOptions options) {
-        keys = reading.keys();
-        lines = new LineSource<>(in, options, JsonEventScanner::new);
-        events = new JepsenEvents(reading, Format.JSONL, new FieldMapping(List.of(), keys));
+    JsonlReader(InputStream in, BlockOptions options, Table table) {
+        this.table = table;
+        lines = new LineSource(in, options);
+        scans = options.scans();
     }
 
-    HistoryDraft read() throws IOException {
+    void read(Consumer<String> notes) throws IOException {
         while (lines.next()) {
-            try {
-                Raw raw = event();
-                if (raw != null) {
-                    raw.line = lines.line();
-                    events.add(raw);
-                }
-            } catch (IllegalArgumentException e) {
-                throw new BadInput(lines.line(), String.valueOf(e.getMessage()));
+            if (scans && scanner.scan(lines.buffer(), lines.from(), lines.to(), table) >= 0 && scanner.isAtEnd()) {
+                table.add(lines.line());
+            } else if (!lines.blank()) {
+                table.truncate(table.size());
+                parse(notes);
             }
         }
-        HistoryDraft draft = events.build();
-        if (keys == ReadOptions.Keys.INDEPENDENT && !events.hasKeysInValues()) {
-            draft.note("--independent has no effect on this format, whose operations have a key field");
-        }
-        return draft;
     }
 
-    /** Null for a blank or torn line. */
-    private @Nullable Raw event() throws IOException {
-        Raw scanned = lines.scanned();
-        if (scanned != null || lines.blank()) {
-            return scanned;
-        }
+    private void parse(Consumer<String> notes) throws IOException {
+        Map<String, @Nullable Object> fields;
         try {
-            return JsonHistoryReader.event(lines.line(), fields());
+            fields = fields();
         } catch (IllegalArgumentException | BadInput e) {
             if (lines.terminated() || Limits.isExceeded(e) || !isTorn(lines.buffer(), lines.from(), lines.to())) {
-                throw e;
+                throw new BadInput(lines.line(), String.valueOf(e.getMessage()));
             }
-            events.note("the last line (" + lines.line()
+            notes.accept("the last line (" + lines.line()
                     + ") is torn (incomplete, as after a crash of the recorder) and was ignored");
-            return null;
+            return;
         }
+        table.add(lines.line(), fields);
     }
 
     private Map<String, @Nullable Object> fields() throws IOException {

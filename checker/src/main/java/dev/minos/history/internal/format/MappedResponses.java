@@ -1,12 +1,14 @@
 package dev.minos.history.internal.format;
 
 import dev.minos.history.Operation;
-import dev.minos.history.internal.column.EdnText;
+import dev.minos.history.internal.column.Ground;
 import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.format.OutcomeRules.Completion;
+import dev.minos.history.internal.format.Spellings.Spelling;
 import dev.minos.history.internal.rows.Column;
-import dev.minos.history.internal.rows.Fields;
-import dev.minos.history.internal.rows.Header;
+import dev.minos.history.internal.rows.Row;
+import dev.minos.history.internal.table.Cells;
+import dev.minos.history.internal.table.Table;
 import dev.minos.history.internal.text.BadInput;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,9 @@ final class MappedResponses {
     private final Map<String, String> erased = new TreeMap<>();
 
     private boolean isSampling;
+
+    /** Whether an empty output of a row was a read of nothing. */
+    boolean hasEmptyReads;
 
     MappedResponses(List<FieldRule> rules, List<RuleMatcher> matchers) {
         namesOutput = rules.stream().anyMatch(rule -> rule.meaning().equals("output"));
@@ -52,8 +57,8 @@ final class MappedResponses {
                 .toList();
     }
 
-    boolean readsNil(Fields record, String f) {
-        return namesOutput && record.getOrDefault("output", "") == null && Functions.QUERIES.contains(f);
+    boolean readsNil(int codeOfOutput, String f) {
+        return namesOutput && codeOfOutput == Cells.NULL && Functions.QUERIES.contains(f);
     }
 
     void noteErased(String name, @Nullable Object content) {
@@ -62,30 +67,16 @@ final class MappedResponses {
         }
     }
 
-    static Completion completion(
-            long line,
-            String f,
-            Fields record,
-            String statedField,
-            @Nullable Object content,
-            List<RuleMatcher> matched) {
-        String stated = FieldRule.text(content);
+    static Completion completion(Row record, String f, String statedField, Spelling stated, List<RuleMatcher> matched) {
+        boolean isNull = stated.plain().equals("null");
         return new Completion(
-                line,
+                record.line(),
                 f,
                 statedField,
-                Header.plain(stated).equals("null") ? "" : stated,
-                error(record) == null ? null : record.header().name(Column.ERROR),
+                isNull ? "" : stated.text(),
+                stated.plain(),
+                record.error() == null ? null : record.header().name(Column.ERROR),
                 matched);
-    }
-
-    static @Nullable String error(Fields record) {
-        return record.header().error(position -> {
-            Object cell = record.at(position);
-            return cell == null || cell instanceof EdnText
-                    ? FieldRule.text(cell)
-                    : cell.toString().strip();
-        });
     }
 
     /** An unknown word gets a stand-in, so that the reader goes on until {@link #report} can list all such words. */
@@ -96,6 +87,21 @@ final class MappedResponses {
     /** An unknown word stays as it is. */
     String outcomeOrWord(Completion completion) {
         return Objects.requireNonNullElse(outcomes.decide(completion), completion.stated());
+    }
+
+    /** Marks the record with the {@link Ground} of its outcome. Returns what to record: only a query or delete finds nothing. */
+    static String settle(Completion completion, String outcome, Table table, int record) {
+        Ground ground = completion.stated().isEmpty()
+                ? Ground.ASSUMED
+                : completion.word().equals("false") ? Ground.FLAG : Ground.STATED;
+        if (says(completion.matched(), outcome)) {
+            ground = outcome.equals("absent") ? Ground.ABSENT : Ground.RULED;
+        }
+        table.marks.set(record, ground.ordinal());
+        boolean fails = ground == Ground.ABSENT
+                && !Functions.QUERIES.contains(completion.f())
+                && !completion.f().equals(Operation.DELETE);
+        return fails ? "fail" : outcome;
     }
 
     /** What the latest record, if it is a delete, says about whether its key existed. That becomes its result. */

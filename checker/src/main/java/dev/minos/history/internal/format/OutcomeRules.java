@@ -22,6 +22,7 @@ public final class OutcomeRules {
      * What a row or a completion event says about the end of its operation.
      *
      * @param stated the content of {@code statedField}; empty if the record states no outcome
+     * @param word that content without case and punctuation
      * @param errorField null if the record reports no error
      */
     record Completion(
@@ -29,6 +30,7 @@ public final class OutcomeRules {
             String f,
             String statedField,
             String stated,
+            String word,
             @Nullable String errorField,
             List<RuleMatcher> matched) {}
 
@@ -53,7 +55,7 @@ public final class OutcomeRules {
 
     /** One of {@link FieldRule#OUTCOMES}: what the record says without any rule. Null if its word is unknown. */
     static @Nullable String own(Completion completion) {
-        String word = Header.plain(completion.stated());
+        String word = completion.word();
         if (completion.stated().isEmpty()) {
             return completion.errorField() == null ? "ok" : "info";
         }

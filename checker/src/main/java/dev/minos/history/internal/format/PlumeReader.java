@@ -43,14 +43,14 @@ public final class PlumeReader {
 
     private record Transaction(int session, long id, long line, List<Step> steps) {}
 
-    private final LineSource<Object> lines;
+    private final LineSource lines;
     private final HistoryDraft to = new HistoryDraft();
     private final List<Transaction> transactions = new ArrayList<>();
     private final List<Transaction> aborted = new ArrayList<>();
     private final Map<List<Long>, Transaction> bySessionAndId = new HashMap<>();
 
     public PlumeReader(InputStream in, BlockOptions options) {
-        lines = new LineSource<>(in, options, () -> (bytes, from, end) -> null);
+        lines = new LineSource(in, options);
     }
 
     static boolean recognizes(String sample) {

@@ -4,77 +4,84 @@ import static dev.minos.history.internal.format.MappedResponses.says;
 
 import dev.minos.history.Operation;
 import dev.minos.history.ReadOptions.Keys;
-import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.convention.IndependentValue;
 import dev.minos.history.internal.format.OutcomeRules.Completion;
 import dev.minos.history.internal.rows.Column;
-import dev.minos.history.internal.rows.Fields;
 import dev.minos.history.internal.rows.Header;
+import dev.minos.history.internal.rows.Row;
+import dev.minos.history.internal.table.Field;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the outcome and the result that the rules of {@code --field} give a row into its cells. One thread, one file. */
+/** Writes the outcome and the result that the rules of {@code --field} give a row into its cells. One thread, one table. */
 final class RowMapping {
     private final MappedResponses responses;
     private final Keys keys;
-    private boolean hasEmptyReads;
+    private final Spellings words;
+    private final Field outputs;
 
-    RowMapping(MappedResponses responses, Keys keys) {
+    RowMapping(MappedResponses responses, Keys keys, Spellings words) {
         this.responses = responses;
         this.keys = keys;
+        this.words = words;
+        outputs = words.table.field("output");
     }
 
-    /** Whether an empty output was a read of nothing. */
-    boolean hasEmptyReads() {
-        return hasEmptyReads;
-    }
-
-    void apply(long line, Fields row, Header header, List<RuleMatcher> matched) {
-        String f = Functions.standard(FieldRule.text(row.get(header.name(Column.F))));
-        String value = header.name(Column.VALUE);
-        if (responses.readsNil(row, f)) {
-            IndependentValue pair = pair(row, header);
-            responses.noteErased(value, pair == null ? row.get(value) : pair.value());
-            hasEmptyReads = true;
+    void apply(Row row, List<RuleMatcher> matched) {
+        int record = row.record();
+        Header header = row.header();
+        String f = words.of(row.field(Column.F), record).function();
+        if (responses.readsNil(outputs.code(record), f)) {
+            IndependentValue pair = pair(row);
+            responses.noteErased(
+                    header.name(Column.VALUE),
+                    pair == null ? row.field(Column.VALUE).get(record) : pair.value());
+            responses.hasEmptyReads = true;
         }
-        String stated = header.name(Column.OUTCOME);
-        Completion completion = MappedResponses.completion(line, f, row, stated, row.get(stated), matched);
-        String outcome = responses.outcome(completion);
-        if (says(matched, outcome) || !outcome.equals(OutcomeRules.own(completion))) {
-            row.put(completion.statedField(), outcome.equals("absent") ? "ok" : outcome);
+        Field stated = row.field(Column.OUTCOME);
+        Completion completion =
+                MappedResponses.completion(row, f, header.name(Column.OUTCOME), words.of(stated, record), matched);
+        String decided = responses.outcome(completion);
+        String outcome = MappedResponses.settle(completion, decided, words.table, record);
+        if (says(matched, decided) || !outcome.equals(OutcomeRules.own(completion))) {
+            stated.put(record, outcome.equals("absent") ? "ok" : outcome);
         }
         Boolean found = responses.foundByDelete(f, outcome);
-        if (found != null) {
-            IndependentValue pair = pair(row, header);
-            if (header.has(Column.RESULT)) {
-                row.put(header.name(Column.RESULT), found);
-            } else {
-                row.put(value, pair == null ? found : Arrays.asList(pair.key(), found));
-            }
+        if (found != null && header.has(Column.RESULT)) {
+            row.field(Column.RESULT).put(record, found);
+        } else if (found != null) {
+            IndependentValue pair = pair(row);
+            row.field(Column.VALUE).put(record, pair == null ? found : Arrays.asList(pair.key(), found));
         } else if (outcome.equals("absent")) {
             if (responses.namesOutput() && header.has(Column.RESULT)) {
-                hasEmptyReads = true;
+                responses.hasEmptyReads = true;
             } else {
-                IndependentValue pair = pair(row, header);
-                row.replace(value, pair == null ? null : Arrays.asList(pair.key(), null));
+                IndependentValue pair = pair(row);
+                replace(row, Column.VALUE, pair == null ? null : Arrays.asList(pair.key(), null));
             }
-            row.replace(header.has(Column.RESULT) ? header.name(Column.RESULT) : "output", null);
-        } else if (says(matched, "info") && (completion.errorField() == null || !hasEnd(row, header, matched))) {
+            replace(row, Column.RESULT, null);
+        } else if (says(matched, "info") && (completion.errorField() == null || !hasEnd(row, matched))) {
             // The end may be a placeholder. A real one stays with an error, which may be a response.
-            row.replace(header.name(Column.END), null);
+            replace(row, Column.END, null);
+        }
+    }
+
+    private static void replace(Row row, Column column, @Nullable Object content) {
+        if (row.header().has(column)) {
+            row.field(column).put(row.record(), content);
         }
     }
 
     /** Null if the value of the row is no independent {@code [key value]}. */
-    private @Nullable IndependentValue pair(Fields row, Header header) {
-        Object value = keys == Keys.INDEPENDENT && !header.has(Column.KEY) ? row.get(header.name(Column.VALUE)) : null;
+    private @Nullable IndependentValue pair(Row row) {
+        Object value = keys == Keys.INDEPENDENT && !row.header().has(Column.KEY) ? row.get(Column.VALUE) : null;
         return IndependentValue.of(Operation.READ, value instanceof String text ? CsvCells.value(text.strip()) : value);
     }
 
-    private static boolean hasEnd(Fields row, Header header, List<RuleMatcher> matched) {
+    private static boolean hasEnd(Row row, List<RuleMatcher> matched) {
         return matched.stream().noneMatch(matcher -> matcher.concerns(Column.END))
-                && FieldRule.time(FieldRule.text(row.get(header.name(Column.END))))
-                        >= FieldRule.time(FieldRule.text(row.get(header.name(Column.START))));
+                && FieldRule.time(FieldRule.text(row.get(Column.END)))
+                        >= FieldRule.time(FieldRule.text(row.get(Column.START)));
     }
 }

@@ -29,32 +29,34 @@ final class RuleMatcher {
                 .orElse(rule.field()));
     }
 
-    boolean matches(@Nullable Object found) {
-        String text = FieldRule.text(found);
-        boolean holds = rule.isFlag() ? rule.holds(isTrue(text)) : rule.holds(text);
-        hasMatched |= holds;
-        latestHasContent = !text.isEmpty();
-        if (!hasMatched && !rule.isFlag() && !text.isEmpty()) {
-            unknownWords.add(text);
-        }
-        return holds;
-    }
+    /** What the rule makes of a content. It {@code isUnknown} if it is no spelling of a flag. */
+    record Match(String text, boolean holds, boolean isUnknown, boolean isFalse) {}
 
-    /** Errors, times and the results of reads are free text, so as flags they say whether they are present. */
-    private boolean isTrue(String text) {
+    Match match(@Nullable Object found) {
+        String text = FieldRule.text(found);
+        if (!rule.isFlag()) {
+            return new Match(text, rule.holds(text), false, false);
+        }
+        // Errors, times and the results of reads are free text, so as flags they say whether they are present.
         if (column == Column.ERROR) {
-            return Row.isError(text);
-        }
-        if (column == Column.END
+            return new Match(text, rule.holds(Row.isError(text)), false, false);
+        } else if (column == Column.END
                 || (rule.meaning().equals("absent") && (column == Column.VALUE || column == Column.RESULT))) {
-            return FieldRule.isSet(text);
-        }
-        if (!FieldRule.isBoolean(text)) {
-            unknownWords.add(text);
+            return new Match(text, rule.holds(FieldRule.isSet(text)), false, false);
         }
         boolean isTrue = FieldRule.isTrue(text);
-        wasFalse |= !isTrue;
-        return isTrue;
+        return new Match(text, rule.holds(isTrue), !FieldRule.isBoolean(text), !isTrue);
+    }
+
+    /** Takes note of the content of the next record, and returns whether the rule holds. */
+    boolean meet(Match match) {
+        hasMatched |= match.holds();
+        wasFalse |= match.isFalse();
+        latestHasContent = !match.text().isEmpty();
+        if (match.isUnknown() || (!hasMatched && latestHasContent && !rule.isFlag())) {
+            unknownWords.add(match.text());
+        }
+        return match.holds();
     }
 
     /** Counts a match that had no effect, because the rule's outcome is not one of this function. */

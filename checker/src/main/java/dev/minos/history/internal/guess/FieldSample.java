@@ -1,11 +1,10 @@
 package dev.minos.history.internal.guess;
 
 import dev.minos.history.internal.convention.Functions;
-import dev.minos.history.internal.format.FieldMapping;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.rows.Column;
-import dev.minos.history.internal.rows.Fields;
 import dev.minos.history.internal.rows.Header;
+import dev.minos.history.internal.table.Table;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -15,7 +14,7 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the first records of a file as flat text, and later ones of a new shape, such as a rare timeout. One thread. */
-final class FieldSample implements ObjLongConsumer<Fields> {
+final class FieldSample implements ObjLongConsumer<Map<String, @Nullable Object>> {
     static final int FIRST = 1_000;
     static final int MOST_FIELDS = 40;
     static final int MOST_READ = 200_000;
@@ -35,12 +34,12 @@ final class FieldSample implements ObjLongConsumer<Fields> {
     }
 
     @Override
-    public void accept(Fields record, long line) {
+    public void accept(Map<String, @Nullable Object> record, long line) {
         if (++read > mostRead || records.size() > 5 * FIRST) {
             throw new Complete();
         }
         Map<String, @Nullable Object> flat = new LinkedHashMap<>();
-        FieldMapping.flatten("", record, FieldSample::isStruct, flat);
+        Table.flatten("", record, FieldSample::isStruct, flat::put);
         int shape = 0;
         for (var field : flat.entrySet()) {
             shape = field.getValue() == null ? shape : 31 * shape + shape(field.getKey(), field.getValue());

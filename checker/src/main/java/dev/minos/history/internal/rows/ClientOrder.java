@@ -5,11 +5,11 @@ import dev.minos.history.Outcome;
 import dev.minos.history.internal.column.Columns;
 import dev.minos.history.internal.column.EqualTimes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,53 +30,28 @@ public final class ClientOrder {
     }
 
     /**
-     * @param instants by position, the rank of the event's time; {@link History#NEVER} for an end without a time
+     * Returns null if no client has events of two rows at one time.
+     *
      * @param operations for each row of the table, its number in {@code columns}; -1 if it has none
-     * @return null if no client ends a row at the time at which it starts another
      */
-    public static @Nullable EqualTimes of(Table table, Columns columns, int[] instants, int[] operations) {
-        Map<Long, Integer> numbers = new HashMap<>();
-        int[] clients = new int[columns.size];
-        for (int r = 0; r < operations.length; r++) {
-            if (operations[r] >= 0) {
-                Row row = table.rows().get(r);
-                // One of several files is a client even if it names no process.
-                int process =
-                        table.files() > 1 && row.get(Column.PROCESS) == null ? 0 : columns.process.get(operations[r]);
-                clients[operations[r]] =
-                        numbers.computeIfAbsent((long) process * table.files() + table.file(row), id -> numbers.size());
-            }
-        }
-        ClientOrder order = new ClientOrder(columns, instants);
-        if (!order.hasChains(clients, numbers.size())) {
+    public static @Nullable EqualTimes of(
+            RowFiles files, ProcessNumbers processes, TimeOrder times, Columns columns, int[] operations) {
+        // One of several files is a client even if it names no process.
+        IntToLongFunction clientOf = r ->
+                (files.size() > 1 && !processes.isNamed(r) ? 0L : processes.of(r)) * files.size() + files.fileOf(r);
+        if (!times.hasTies(event -> (int) clientOf.applyAsLong(event / 2), event -> event / 2)) {
             return null;
         }
-        Map<Integer, List<Integer>> byClient = new HashMap<>();
-        for (int op : operations) {
-            if (op >= 0) {
-                byClient.computeIfAbsent(clients[op], client -> new ArrayList<>())
-                        .add(op);
+        ClientOrder order = new ClientOrder(columns, times.instants(columns.events));
+        Map<Long, List<Integer>> byClient = new HashMap<>();
+        for (int r = 0; r < operations.length; r++) {
+            if (operations[r] >= 0) {
+                byClient.computeIfAbsent(clientOf.applyAsLong(r), client -> new ArrayList<>())
+                        .add(operations[r]);
             }
         }
         byClient.values().forEach(order::add);
-        return new EqualTimes(instants, order.clients, order.sequence);
-    }
-
-    /** Operations are in the order of their starts. */
-    private boolean hasChains(int[] clientOf, int count) {
-        int[] latestStart = new int[count];
-        int[] latestEnd = new int[count];
-        Arrays.fill(latestStart, -1);
-        Arrays.fill(latestEnd, -1);
-        for (int op = 0; op < clientOf.length; op++) {
-            int client = clientOf[op];
-            if (start(op) == latestEnd[client] || start(op) == latestStart[client]) {
-                return true;
-            }
-            latestStart[client] = start(op);
-            latestEnd[client] = columns.outcome.get(op) == Outcome.INFO.ordinal() ? latestEnd[client] : end(op);
-        }
-        return false;
+        return new EqualTimes(order.instants, order.clients, order.sequence);
     }
 
     /** The operations of one client, in the order of the file. */

@@ -1,71 +1,55 @@
 package dev.minos.history.internal.rows;
 
-import de.siegmar.fastcsv.reader.CsvParseException;
-import de.siegmar.fastcsv.reader.CsvReader;
-import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
-import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.block.BlockOptions;
+import dev.minos.history.internal.block.ScannedInput;
+import dev.minos.history.internal.table.Cells;
+import dev.minos.history.internal.table.Field;
+import dev.minos.history.internal.table.Table;
 import dev.minos.history.internal.text.BadInput;
-import dev.minos.history.internal.text.Limits;
-import dev.minos.history.internal.text.RecordReader;
 import dev.minos.history.internal.text.TextInput;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.SequenceInputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads CSV as programs and spreadsheets save it. All cells stay text. One thread, one file. */
+/** Reads CSV as programs and spreadsheets save it. A cell is a text, a whole number or null. One thread, one file. */
 public final class CsvTable {
-    /** What is said of the line that {@link Table#cutLine} names. */
-    public static final String CUT = "is torn (it has no line end) and may be cut short";
-
     private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
     private static final int MOST_TITLE_LINES = 100;
     private static final int LONGEST_HEADER = 1 << 14;
 
-    /** Appended to the input. FastCSV lets an unclosed quote take in the rest of the file, and then this is missing. */
-    private static final String LAST_LINE = "\u0000end";
-
     private static final Pattern RULE = Pattern.compile("[-=:+]*|```");
 
-    private final Layout layout;
-    private final @Nullable Mapping mapping;
-    private final Cells cells = Cells.ofTexts();
+    private final CsvScanner scanner;
     private final Table table;
-    private final Padding padding = new Padding();
-    private @Nullable Header header;
+    private final Header header;
+    private final Field[] fields;
+    private final int firstRecord;
 
-    /** The names of the header, without contents. */
-    private Fields blank = new Fields();
+    /** Whether a name starts with a digit, so that a row with a digit may still repeat the header. */
+    private final boolean hasNumberAsName;
+    /** Whether a time has spaces around it. Then spaces lay out the file. */
+    private boolean isLaidOut;
 
-    /** For each column its position among those names, in which one that repeats has one place. */
-    private int[] places = {};
-
-    private @Nullable Row unterminated;
+    private int unitExponent = -1;
     private long shortRows;
     private long firstShortRow;
 
     /** Where the header is (from 0), and what separates its names. */
     public record Layout(int titleLines, char separator) {}
 
-    /** Rewrites the cells of a row by their names; a result of null skips the row. */
-    public interface Mapping {
-        @Nullable
-        Fields apply(long line, Fields cells);
-    }
-
-    private CsvTable(Layout layout, @Nullable Mapping mapping) {
-        this.mapping = mapping;
-        this.layout = layout;
-        table = new Table(cells, layout.separator() == ';' ? ',' : '.');
+    /** The scanner stands at the header. */
+    private CsvTable(CsvScanner scanner, Table table) {
+        this.scanner = scanner;
+        this.table = table;
+        firstRecord = table.size();
+        header = new Header(texts());
+        fields = header.names().stream().map(table::field).toArray(Field[]::new);
+        hasNumberAsName = startsWithDigitSomewhere();
     }
 
     /** Finds the header in the start of a file; null if there is none. */
@@ -113,224 +97,167 @@ public final class CsvTable {
         return new Header(Arrays.asList(line.split(Pattern.quote(String.valueOf(separator)), -1)));
     }
 
-    /** Reads the rows below the header; refuses malformed input with a {@link BadInput}. */
-    public static Table read(BufferedInputStream in, @Nullable Mapping mapping) throws IOException {
+    /**
+     * Adds the rows below the header to the table; refuses malformed input with a {@link BadInput}.
+     *
+     * @param hasRules whether rules of {@code --field} may explain names that are unknown
+     */
+    public static TableFile read(BufferedInputStream in, BlockOptions blocks, boolean hasRules, Table table)
+            throws IOException {
         String sample = TextInput.sample(in);
-        Layout layout = layout(sample);
         List<String> lines = sample.lines().limit(MOST_TITLE_LINES + 2).toList();
-        if (mapping != null && !hasOperations(sample)) {
-            layout = HeaderSearch.layout(lines, SEPARATORS);
-        }
+        Layout layout = hasRules && !hasOperations(sample) ? HeaderSearch.layout(lines, SEPARATORS) : layout(sample);
         if (layout == null) {
             throw new BadInput(1, "expected a header row: process, f, key, value, start, end, outcome");
         }
         HeaderSearch.refuseRowsAbove(lines, layout);
-        byte[] last = ("\n" + LAST_LINE).getBytes(StandardCharsets.UTF_8);
-        try {
-            return new CsvTable(layout, mapping)
-                    .read(new RecordReader(new SequenceInputStream(in, new ByteArrayInputStream(last))));
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
+        CsvScanner scanner = new CsvScanner(new ScannedInput(in, blocks), layout.separator());
+        for (int line = 0; line < layout.titleLines(); line++) {
+            scanner.skipLine();
         }
+        scanner.next();
+        CsvTable csv = new CsvTable(scanner, table);
+        csv.checkHeader(hasRules);
+        return csv.readRows(layout.separator() == ';' ? ',' : '.');
     }
 
-    private Table read(RecordReader text) {
-        CsvRecords records = new CsvRecords(cells);
-        // The reader's limit is reached before this one.
-        int roomy = Limits.RECORD_LENGTH + (1 << 16);
-        CsvReader<int[]> csv = CsvReader.builder()
-                .fieldSeparator(layout.separator())
-                .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
-                .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
-                .skipEmptyLines(false)
-                .trimWhitespacesAroundQuotes(layout.separator() != '\t')
-                .maxBufferSize(roomy)
-                .build(records, text);
-        csv.skipLines(layout.titleLines());
-        long next = layout.titleLines() + 1L;
-        try {
-            for (int[] record : csv) {
-                int last = record[record.length - 1];
-                if (isText(last) && cells.content(last) instanceof String end && end.endsWith(LAST_LINE)) {
-                    if (end.equals(LAST_LINE)) {
-                        return finish();
-                    }
-                    break;
-                }
-                add(next, records.isPadded() ? Padding.trimmed(cells, record) : record, record);
-                next += 1 + records.lineEnds();
-                text.startRecord(next);
-            }
-        } catch (CsvParseException e) {
-            throw malformed(e, next);
-        }
-        throw new BadInput(next, "a quote is opened and never closed");
-    }
-
-    private static BadInput malformed(CsvParseException e, long line) {
-        Throwable cause = e;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        if (cause instanceof BadInput known) {
-            return known;
-        }
-        return new BadInput(
-                line,
-                String.valueOf(cause.getMessage()).contains("fields")
-                        ? "a row has more cells than the limit of " + CsvRecords.MOST_COLUMNS
-                        : "text follows a closing quote; write a quote inside a quoted cell twice (\"\")");
-    }
-
-    private void add(long line, int[] codes, int[] untrimmed) {
-        Header names = header;
-        if (names == null) {
-            header = header(
-                    line,
-                    Arrays.stream(codes)
-                            .mapToObj(code -> cells.cell(code).text())
-                            .toList());
-            Map<String, @Nullable Object> named = new LinkedHashMap<>();
-            header.names().forEach(name -> named.put(name, null));
-            blank = blank.adopt(named);
-            places = header.names().stream().mapToInt(blank::position).toArray();
-            return;
-        }
-        // A line end at the end of the file gives an empty record.
-        unterminated = null;
-        Row row = new Row(line, names, cells, codes, 0, codes.length);
-        if (isRule(row) || repeatsHeader(row)) {
-            return;
-        }
-        if (isText(codes[0]) && row.at(0).text().startsWith("#")) {
-            if (hasDigit(row.text(Column.START))) {
-                throw new BadInput(
-                        line, "a row starts with #; delete the row if it is commented out, otherwise remove the #");
-            }
-            return;
-        }
-        unterminated = row;
-        if (table.rows().isEmpty() && isUnits(row)) {
-            table.unit(row.word(Column.START));
-        } else {
-            checkWidth(row);
-            Fields mapped = mapping == null ? null : mapping.apply(line, named(untrimmed));
-            if (mapping == null) {
-                addTrimmed(line, names, codes, untrimmed);
-            } else if (mapped != null) {
-                int[] padded = table.codes(mapped);
-                addTrimmed(line, mapped.header(), codes == untrimmed ? padded : Padding.trimmed(cells, padded), padded);
-            }
-        }
-    }
-
-    private void addTrimmed(long line, Header names, int[] codes, int[] untrimmed) {
-        int r = table.add(line, names, codes);
-        if (codes != untrimmed) {
-            padding.add(table.rows().get(r), untrimmed);
-        }
-    }
-
-    private boolean isText(int code) {
-        return cells.whole(code) == Cells.NOT_WHOLE;
-    }
-
-    private boolean isRule(Row row) {
-        for (int at = 0; at < row.width; at++) {
-            if (!isText(row.code(at)) || !row.at(at).word().isEmpty()) {
-                return false;
-            }
-        }
-        return IntStream.range(0, row.width)
-                .allMatch(at -> RULE.matcher(row.at(at).text()).matches());
-    }
-
-    private static boolean repeatsHeader(Row row) {
-        List<String> names = row.header().names();
-        int same = 0;
-        while (same < row.width && same < names.size() && row.at(same).text().equals(names.get(same))) {
-            same++;
-        }
-        return same == row.width && same == names.size();
-    }
-
-    private Fields named(int[] codes) {
-        Fields named = blank.copy();
-        for (int at = 0; at < places.length; at++) {
-            Object content = at < codes.length ? cells.value(codes[at]) : null;
-            named.set(places[at], "".equals(content) ? null : content);
-        }
-        return named;
-    }
-
-    private Header header(long line, List<String> names) {
-        Header header = new Header(names);
+    private void checkHeader(boolean hasRules) {
         if (header.repeated() != null) {
-            throw new BadInput(line, "two columns are named \"" + header.repeated() + "\"");
+            throw new BadInput(scanner.line, "two columns are named \"" + header.repeated() + "\"");
         }
         for (Column column : List.of(Column.F, Column.START, Column.END)) {
-            if (!header.has(column) && mapping == null) {
-                throw new BadInput(line, Table.missing(column, BadInput.brief(String.join(", ", header.ignored()))));
-            }
-        }
-        return header;
-    }
-
-    private static boolean isUnits(Row row) {
-        return Header.unitExponent(row.word(Column.START)) >= 0
-                || (row.word(Column.F).isEmpty()
-                        && IntStream.range(0, row.width)
-                                .noneMatch(at -> hasDigit(row.at(at).text())));
-    }
-
-    private static boolean hasDigit(@Nullable String cell) {
-        return cell != null && cell.chars().anyMatch(Character::isDigit);
-    }
-
-    private void checkWidth(Row row) {
-        int width = row.header().names().size();
-        for (int at = width; at < row.width; at++) {
-            if (!row.at(at).text().isEmpty()) {
+            if (!header.has(column) && !hasRules) {
                 throw new BadInput(
-                        row.line(),
-                        "the row has " + row.width + " cells and the header " + width
-                                + "; put a cell that contains the separator in double quotes");
+                        scanner.line, RowFiles.missing(column, BadInput.brief(String.join(", ", header.ignored()))));
             }
-        }
-        if (row.width <= row.header().position(Column.END) && shortRows++ == 0) {
-            firstShortRow = row.line();
         }
     }
 
-    /** A register's value or key is whole if no other row has a longer one that starts like it. */
-    private boolean mayBeCut(Row last) {
-        int at = last.header().names().size() - 1;
-        String text = last.at(at).text();
-        if (text.isEmpty()) {
-            return true;
+    private TableFile readRows(char likelyDecimalMark) throws IOException {
+        TableFile.LastCell unterminated = null;
+        while (scanner.next()) {
+            if (isPlainRow() || isRow(texts())) {
+                if (!scanner.isTerminated) {
+                    unterminated = new TableFile.LastCell(
+                            header.names().get(fields.length - 1), at(texts(), fields.length - 1));
+                }
+                addRow();
+            }
         }
-        Column column = Header.columnOf(last.header().names().get(at));
-        if (column == Column.START || column == Column.END) {
+        List<String> notes = shortRows == 0
+                ? List.of()
+                : List.of("rows that stop before the end column are indeterminate: " + shortRows
+                        + ", the first on line " + firstShortRow);
+        return new TableFile(table.size(), likelyDecimalMark, unitExponent, notes, unterminated);
+    }
+
+    /** Whether the record is a row of operations at first sight, as nearly all are. */
+    private boolean isPlainRow() {
+        byte first = scanner.starts[0] < scanner.ends[0] ? scanner.bytes()[scanner.starts[0]] : (byte) '0';
+        return scanner.width == fields.length
+                && first > '#'
+                && table.size() > firstRecord
+                && !hasNumberAsName
+                && startsWithDigitSomewhere();
+    }
+
+    private boolean startsWithDigitSomewhere() {
+        for (int cell = 0; cell < scanner.width; cell++) {
+            byte first = scanner.starts[cell] < scanner.ends[cell] ? scanner.bytes()[scanner.starts[cell]] : 0;
+            if (first >= '0' && first <= '9') {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether the record is a row of operations, and no rule, comment, row of units or second header. */
+    private boolean isRow(List<String> cells) {
+        if (cells.stream().allMatch(RULE.asMatchPredicate()) || cells.equals(header.names())) {
             return false;
         }
-        boolean isOutcome = column == Column.OUTCOME && text.matches("(?i)ok|fail|info");
-        return !isOutcome
-                && table.rows().stream()
-                        .anyMatch(row -> !Functions.ON_ONE_KEY.contains(Functions.standard(row.word(Column.F)))
-                                || Arrays.stream(Column.values())
-                                        .filter(other -> other != Column.START && other != Column.END)
-                                        .map(row::text)
-                                        .anyMatch(other ->
-                                                other != null && other.startsWith(text) && !other.equals(text)));
+        String start = at(cells, header.position(Column.START));
+        if (cells.get(0).startsWith("#")) {
+            if (hasDigit(start)) {
+                throw new BadInput(
+                        scanner.line,
+                        "a row starts with #; delete the row if it is commented out, otherwise remove the #");
+            }
+            return false;
+        }
+        if (table.size() == firstRecord
+                && (Header.unitExponent(start) >= 0
+                        || (Header.plain(at(cells, header.position(Column.F))).isEmpty()
+                                && cells.stream().noneMatch(CsvTable::hasDigit)))) {
+            unitExponent = Header.unitExponent(start);
+            return false;
+        }
+        if (cells.stream().skip(fields.length).anyMatch(cell -> !cell.isEmpty())) {
+            throw new BadInput(
+                    scanner.line,
+                    "the row has " + cells.size() + " cells and the header " + fields.length
+                            + "; put a cell that contains the separator in double quotes");
+        }
+        if (cells.size() <= header.position(Column.END) && shortRows++ == 0) {
+            firstShortRow = scanner.line;
+        }
+        return true;
     }
 
-    private Table finish() {
-        padding.restore(table);
-        table.cutLine = unterminated != null && mayBeCut(unterminated) ? unterminated.line() : 0;
-        if (shortRows > 0) {
-            table.note("rows that stop before the end column are indeterminate: " + shortRows + ", the first on line "
-                    + firstShortRow);
+    private List<String> texts() {
+        return IntStream.range(0, scanner.width)
+                .mapToObj(cell -> Padding.trimmed(scanner.text(cell)))
+                .toList();
+    }
+
+    private static String at(List<String> cells, int position) {
+        return position < 0 || position >= cells.size() ? "" : cells.get(position);
+    }
+
+    private static boolean hasDigit(String cell) {
+        return cell.chars().anyMatch(Character::isDigit);
+    }
+
+    private void addRow() {
+        byte[] bytes = scanner.bytes();
+        for (int cell = 0; cell < fields.length; cell++) {
+            int from = cell < scanner.width ? scanner.starts[cell] : 0;
+            int to = cell < scanner.width ? scanner.ends[cell] : 0;
+            if (from < to && (bytes[from] <= ' ' || bytes[to - 1] <= ' ')) {
+                putTrimmed(cell);
+            } else {
+                put(fields[cell], bytes, from, to);
+            }
         }
-        return table;
+        table.add(scanner.line);
+    }
+
+    private void putTrimmed(int cell) {
+        byte[] trimmed = Padding.trimmed(scanner.text(cell)).getBytes(StandardCharsets.UTF_8);
+        Field field = fields[cell];
+        put(field, trimmed, 0, trimmed.length);
+        if (trimmed.length < scanner.ends[cell] - scanner.starts[cell]) {
+            field.untrimmed = field.untrimmed == null ? new Field(table.cells()) : field.untrimmed;
+            isLaidOut |= cell == header.position(Column.START) || cell == header.position(Column.END);
+            if (!isLaidOut) {
+                field.untrimmed.putText(table.size(), scanner.bytes(), scanner.starts[cell], scanner.ends[cell]);
+            }
+        }
+    }
+
+    /** A cell is a number if {@link Long#toString(long)} spells it so. */
+    private void put(Field field, byte[] bytes, int from, int to) {
+        long whole = 0;
+        int at = from;
+        for (int digit; at < to && (digit = bytes[at] - '0') >= 0 && digit <= 9; at++) {
+            whole = 10 * whole + digit;
+        }
+        if (from == to) {
+            field.set(table.size(), Cells.NULL);
+        } else if (at == to && to - from <= 19 && whole >= 0 && (bytes[from] != '0' || to - from == 1)) {
+            field.putWhole(table.size(), whole); // Nineteen digits can overflow only into the sign.
+        } else {
+            field.putText(table.size(), bytes, from, to);
+        }
     }
 }

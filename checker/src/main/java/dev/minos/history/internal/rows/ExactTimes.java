@@ -3,7 +3,6 @@ package dev.minos.history.internal.rows;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Objects;
-import java.util.function.IntBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExactTimes {
     private static final long NONE = Long.MIN_VALUE;
+
+    /** So many events are sorted by insertion before the runs are merged. */
+    private static final int RUN = 64;
 
     private long[] ticks;
     private int size;
@@ -101,28 +103,62 @@ public final class ExactTimes {
                 : Timeline.nanos(get(event).subtract(get(earlier)), unitNanos);
     }
 
-    /** A stable merge sort. It moves only where two halves overlap, so it takes linear time for a file that is nearly in order. */
-    public static void sort(int[] events, IntBinaryOperator order) {
-        int[] left = new int[16];
-        for (int width = 1; width < events.length; width *= 2) {
-            for (int middle = width; middle < events.length; middle += 2 * width) {
-                int from = middle;
-                while (from > middle - width && order.applyAsInt(events[from - 1], events[middle]) > 0) {
-                    from--;
-                }
-                left = middle - from <= left.length ? left : new int[width];
-                merge(events, from, middle, Math.min(middle + width, events.length), left, order);
+    /** The events that have a time, in the order of their times and then of their numbers. */
+    public int[] sorted() {
+        int[] events = new int[size];
+        int count = 0;
+        for (int event = 0; event < size; count += has(event++) ? 1 : 0) {
+            events[count] = event;
+        }
+        events = count < size ? Arrays.copyOf(events, count) : events;
+        for (int from = 0; from < count; from += RUN) {
+            insert(events, from, Math.min(count, from + RUN));
+        }
+        int[] left = {};
+        for (long width = RUN; width < count; width *= 2) {
+            for (long middle = width; middle < count; middle += 2 * width) {
+                left = merge(events, (int) (middle - width), (int) middle, (int) Math.min(middle + width, count), left);
             }
+        }
+        return events;
+    }
+
+    private boolean isLater(int event, int other) {
+        return decimals == null ? ticks[event] > ticks[other] : compare(event, other) > 0;
+    }
+
+    private void insert(int[] events, int from, int to) {
+        for (int next = from + 1; next < to; next++) {
+            int event = events[next];
+            int at = next;
+            for (; at > from && isLater(events[at - 1], event); at--) {
+                events[at] = events[at - 1];
+            }
+            events[at] = event;
         }
     }
 
-    private static void merge(int[] events, int from, int middle, int to, int[] left, IntBinaryOperator order) {
-        for (int at = from; at < middle; at++) {
-            left[at - from] = events[at];
+    /** Moves only where the halves overlap, so that a file that is nearly in order takes linear time. Returns its buffer. */
+    private int[] merge(int[] events, int first, int middle, int to, int[] buffer) {
+        int from = middle;
+        while (from > first && isLater(events[from - 1], events[middle])) {
+            from--;
         }
-        for (int taken = 0, right = middle, at = from; taken < middle - from; at++) {
-            boolean isRightFirst = right < to && order.applyAsInt(left[taken], events[right]) > 0;
-            events[at] = isRightFirst ? events[right++] : left[taken++];
+        int count = middle - from;
+        int[] left = count <= buffer.length ? buffer : new int[Math.min(middle - first, 2 * count)];
+        System.arraycopy(events, from, left, 0, count);
+        for (int taken = 0, right = middle, at = from; taken < count; at++) {
+            events[at] = right < to && isLater(left[taken], events[right]) ? events[right++] : left[taken++];
         }
+        return left;
+    }
+
+    /** The first position from this one whose event has the time of the next; the length if there is none. */
+    int nextTie(int[] sorted, int from) {
+        int at = from;
+        while (at + 1 < sorted.length && isLater(sorted[at + 1], sorted[at])) {
+            at++;
+        }
+        return at + 1 < sorted.length ? at : sorted.length;
     }
 }

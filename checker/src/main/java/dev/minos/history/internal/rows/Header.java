@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -132,17 +131,6 @@ public final class Header {
     /** The column's name in the file. */
     public String name(Column column) {
         return has(column) ? names.get(position(column)) : column.label();
-    }
-
-    /** The first error that a record reports, given the text at each of its positions; null if there was none. */
-    public @Nullable String error(IntFunction<String> texts) {
-        for (int i = 0; i < errors.size(); i++) {
-            String text = texts.apply(errors.get(i));
-            if (Row.isError(text)) {
-                return text;
-            }
-        }
-        return null;
     }
 
     List<String> names() {

@@ -1,35 +1,23 @@
 package dev.minos.history.internal.rows;
 
+import dev.minos.history.internal.table.Field;
+import dev.minos.history.internal.table.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Tells the spaces that belong to appended texts from those that lay out a CSV file. Trimmed, the appends of {@code "a "}
- * and {@code "b "} would not spell the text that a read returns. One thread, one file.
+ * and {@code "b "} would not spell the text that a read returns.
  */
-final class Padding {
-    private record Trimmed(Row row, int position, int original) {}
+public final class Padding {
+    private Padding() {}
 
-    private final List<Trimmed> values = new ArrayList<>();
-    private boolean isLayout;
-
-    static boolean is(char c) {
+    private static boolean is(char c) {
         return (c <= ' ' || c > '~') && (Character.isWhitespace(c) || Character.isSpaceChar(c) || c == '\uFEFF');
     }
 
-    /** The codes of the cells without the padding around their texts; those that have none stay the same. */
-    static int[] trimmed(Cells cells, int[] codes) {
-        int[] trimmed = codes.clone();
-        for (int at = 0; at < codes.length; at++) {
-            if (cells.whole(codes[at]) == Cells.NOT_WHOLE && cells.content(codes[at]) instanceof String text) {
-                String inner = trimmed(text);
-                trimmed[at] = inner.length() == text.length() ? codes[at] : cells.add(inner);
-            }
-        }
-        return trimmed;
-    }
-
-    private static String trimmed(String cell) {
+    static String trimmed(String cell) {
         int from = 0;
         int to = cell.length();
         while (from < to && is(cell.charAt(from))) {
@@ -41,22 +29,27 @@ final class Padding {
         return cell.substring(from, to);
     }
 
-    /** The row has the trimmed cells of {@code original}. */
-    void add(Row row, int[] original) {
-        for (int at = 0; at < original.length && !isLayout; at++) {
-            if (original[at] == row.code(at)) {
-                continue;
+    /** Gives the values of a table with appends their spaces back, unless other cells have spaces too. */
+    public static void restore(RowFiles files) {
+        Table table = files.rows().table();
+        List<String> padded = table.cells().areTexts() && files.hasAppends() ? table.names() : new ArrayList<>();
+        padded.removeIf(name -> table.field(name).untrimmed == null);
+        if (files.rows().headers().stream()
+                .anyMatch(header -> padded.stream().anyMatch(name -> isLayout(header, name)))) {
+            return;
+        }
+        for (String name : padded) {
+            Field field = table.field(name);
+            Field untrimmed = Objects.requireNonNull(field.untrimmed);
+            for (int record = 0; record < table.size(); record++) {
+                field.set(record, untrimmed.has(record) ? untrimmed.code(record) : field.code(record));
             }
-            isLayout = at != row.header().position(Column.VALUE)
-                    && at != row.header().position(Column.RESULT);
-            values.add(new Trimmed(row, at, original[at]));
         }
     }
 
-    /** Gives the values of a table with appends their spaces back, unless other cells have spaces too. */
-    void restore(Table table) {
-        if (!isLayout && !values.isEmpty() && table.hasAppends()) {
-            values.forEach(value -> value.row().replace(value.position(), value.original()));
-        }
+    private static boolean isLayout(Header header, String padded) {
+        return header.names().contains(padded)
+                && !padded.equals(header.name(Column.VALUE))
+                && !padded.equals(header.name(Column.RESULT));
     }
 }

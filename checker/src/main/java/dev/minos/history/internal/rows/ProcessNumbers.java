@@ -1,12 +1,14 @@
 package dev.minos.history.internal.rows;
 
+import dev.minos.history.internal.table.Groups;
 import dev.minos.history.internal.text.BadInput;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -14,16 +16,25 @@ import org.jspecify.annotations.Nullable;
 
 /** Numbers the processes of a table. {@code client-3} is process 3, if all names have different numbers. Immutable. */
 public final class ProcessNumbers {
+    /** The process of a row of the nemesis. */
+    public static final int NEMESIS = -1;
+
+    private static final int UNNAMED = -2;
     private static final Pattern NUMBERED = Pattern.compile("(?:\\D{0,100})(\\d{1,9})(?:[.,]0+)?");
     private static final int NAMES_SHOWN = 10;
 
     private final Map<String, Integer> numbers = new LinkedHashMap<>();
+    private final Groups groups;
+    private final int[] ofGroup;
     private final boolean renumbered;
     private final int firstFree;
 
-    public ProcessNumbers(List<Row> rows) {
+    public ProcessNumbers(Rows rows) {
+        groups = rows.byShape();
+        rows.split(groups, Column.PROCESS);
+        List<Row> firsts = rows.firsts(groups);
         Map<String, Integer> own = new HashMap<>();
-        for (Row row : rows) {
+        for (Row row : firsts) {
             String name = row.text(Column.PROCESS);
             if (name != null && numbers.putIfAbsent(name, numbers.size()) == null) {
                 Matcher numbered = NUMBERED.matcher(name);
@@ -36,13 +47,31 @@ public final class ProcessNumbers {
         if (!renumbered) {
             numbers.putAll(own);
         }
-        firstFree = numbers.values().stream().max(Integer::compare).orElse(-1) + 1;
+        firstFree = numbers.isEmpty() ? 0 : Collections.max(numbers.values()) + 1;
+        ofGroup = new int[firsts.size()];
+        for (int group = 0; group < ofGroup.length; group++) {
+            Row row = firsts.get(group);
+            boolean isNemesis = row.word(Column.PROCESS).equals("nemesis");
+            ofGroup[group] = isNemesis ? NEMESIS : numbers.getOrDefault(row.text(Column.PROCESS), UNNAMED);
+        }
     }
 
     /** A row that names no process is a process of its own. */
-    public int of(Row row, int position) {
-        String name = row.text(Column.PROCESS);
-        return name == null ? firstFree + position : Objects.requireNonNull(numbers.get(name));
+    public int of(int record) {
+        int number = ofGroup[groups.of(record)];
+        return number == UNNAMED ? firstFree + record : number;
+    }
+
+    boolean isNamed(int record) {
+        return ofGroup[groups.of(record)] != UNNAMED;
+    }
+
+    public boolean isEmpty() {
+        return numbers.isEmpty();
+    }
+
+    public boolean hasNemesis() {
+        return Arrays.stream(ofGroup).anyMatch(number -> number == NEMESIS);
     }
 
     /** Which name has which number, if that is not evident; else null. */

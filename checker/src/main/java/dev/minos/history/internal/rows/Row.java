@@ -1,98 +1,85 @@
 package dev.minos.history.internal.rows;
 
+import dev.minos.history.internal.table.Field;
 import dev.minos.history.internal.text.BadInput;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** One operation as it is in the file. One thread. */
+/** One record of a table, with its fields matched to columns. One thread. */
 public final class Row {
     /** What people write in a column of errors when there was none. */
     private static final Pattern NO_ERROR = Pattern.compile(
             "(?i)-{0,2}|(-?0+|20[014])([.,]0+)?|\\[\\s*]|\\\\N|none|null|nil|<nil>|undefined|n/?a|nan|no(.?error)?|f(alse)?|n|ok|success");
 
-    private final long line;
-    private final Header header;
-    private final Cells cells;
+    private final Rows rows;
+    private final Rows.Shape shape;
+    private final int record;
 
-    /** From {@link #from} on, the codes of the cells in the order of the header; a row may have fewer. */
-    private final int[] codes;
+    Row(Rows rows, Rows.Shape shape, int record) {
+        this.rows = rows;
+        this.shape = shape;
+        this.record = record;
+    }
 
-    private final int from;
-    final int width;
-
-    Row(long line, Header header, Cells cells, int[] codes, int from, int width) {
-        this.line = line;
-        this.header = header;
-        this.cells = cells;
-        this.codes = codes;
-        this.from = from;
-        this.width = width;
+    /** Its number in the table. */
+    public int record() {
+        return record;
     }
 
     public long line() {
-        return line;
+        return rows.table().line(record);
     }
 
     public Header header() {
-        return header;
+        return shape.header();
     }
 
-    int code(int position) {
-        return position < 0 || position >= width ? Cells.NULL : codes[from + position];
+    /** The code of the cell. */
+    public int code(Column column) {
+        return shape.field(column).code(record);
     }
 
-    void replace(int position, int code) {
-        codes[from + position] = code;
+    /** The field of the column, or the one that would be it. */
+    public Field field(Column column) {
+        return header().has(column) ? shape.field(column) : rows.table().field(column.label());
     }
 
-    Cell at(int position) {
-        return cells.cell(code(position));
-    }
-
-    /** Null if the column is absent or the cell is empty. */
+    /** Null if the column is absent or the cell is empty. A number in CSV is its text. */
     public @Nullable Object get(Column column) {
-        return cells.content(code(header.position(column)));
-    }
-
-    /** The same, but a text is given its type. The typing must be the same for all cells, and take plain digits for a long. */
-    public @Nullable Object typed(Column column, Function<String, @Nullable Object> typing) {
-        int code = code(header.position(column));
-        long whole = cells.whole(code);
-        return whole == Cells.NOT_WHOLE ? cells.cell(code).typed(typing) : (Object) whole;
-    }
-
-    /** As {@link Cells#whole(int)}. */
-    long whole(Column column) {
-        return cells.whole(code(header.position(column)));
+        Object content = shape.field(column).get(record);
+        return content instanceof Long && rows.isCsv() ? content.toString() : content;
     }
 
     /** The cell as text; null if it is empty. */
     public @Nullable String text(Column column) {
-        String text = at(header.position(column)).text();
+        String text = rows.texts.of(code(column));
         return text.isEmpty() ? null : text;
     }
 
     /** The cell as a keyword, without case and punctuation; empty if the cell is. */
     public String word(Column column) {
-        return at(header.position(column)).word();
+        return rows.words.of(code(column));
     }
 
-    /** The same for a column that was not recognized. */
+    /** The cell of a column that was not recognized, as a keyword. */
     public String word(String name) {
-        return at(header.names().indexOf(name)).word();
+        return rows.words.of(rows.table().field(name).code(record));
     }
 
     /** The text of a column that was not recognized; empty if the cell is. */
     public String text(String name) {
-        return at(header.names().indexOf(name)).text();
+        return rows.texts.of(rows.table().field(name).code(record));
     }
 
     /** The first error that any of its columns reports; null if there was none. */
     public @Nullable String error() {
-        return header.errors.isEmpty()
-                ? null
-                : header.error(position -> at(position).text());
+        for (Field field : shape.errors()) {
+            String error = rows.errors.of(field.code(record));
+            if (!error.isEmpty()) {
+                return error;
+            }
+        }
+        return null;
     }
 
     /** Whether this content of an error field reports an error. */
@@ -109,6 +96,6 @@ public final class Row {
     public BadInput bad(Column column, String problem) {
         String text = text(column);
         String found = text == null ? "empty" : "'" + BadInput.brief(text) + "'";
-        return new BadInput(line, "\"" + header.name(column) + "\" is " + found + "; " + problem);
+        return new BadInput(line(), "\"" + header().name(column) + "\" is " + found + "; " + problem);
     }
 }

@@ -1,13 +1,12 @@
 package dev.minos.history.internal.rows;
 
+import dev.minos.history.internal.table.Cells;
 import dev.minos.history.internal.text.BadInput;
 import java.math.BigDecimal;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,27 +22,24 @@ public final class Timeline {
     private static final BigDecimal HALF_A_DAY = BigDecimal.valueOf(43_200);
     private static final BigDecimal MOST_NANOS = BigDecimal.valueOf(Long.MAX_VALUE);
 
-    private final List<Row> rows;
+    private final Rows rows;
     private final ExactTimes times;
     private final long unitNanos;
     private final int[] order;
+    private final int firstEvent;
 
     /** Refuses a time that is malformed, ambiguous or before its start with a {@link BadInput}. */
-    public Timeline(Table table, @Nullable TimeUnit stated) {
-        rows = table.rows();
-        for (Row row : rows) {
-            if (row.whole(Column.START) == Cells.NOT_WHOLE && row.text(Column.START) == null) {
-                throw row.bad(Column.START, "every operation needs a start time");
-            }
-        }
+    public Timeline(RowFiles files, @Nullable TimeUnit stated) {
+        rows = files.rows();
         IsoTime first = rows.isEmpty() ? null : IsoTime.parse(Objects.requireNonNull(text(0)));
-        times = first == null ? numbers(Notation.of(table.likelyDecimalMark())) : instants(first.kind());
-        int named = first == null ? table.unitExponent() : 9;
+        times = first == null ? numbers(Notation.of(files.likelyDecimalMark())) : instants(first.kind());
+        int named = first == null ? files.unitExponent(0) : 9;
         unitNanos = named >= 0 ? (long) Math.pow(10, named) : stated == null ? -1 : stated.toNanos(1);
         if (first == null && stated != null && stated.toNanos(1) != unitNanos && !rows.isEmpty()) {
             throw bad(0, "the file names another unit than --time-unit");
         }
-        order = sorted(times);
+        order = times.sorted();
+        firstEvent = order.length == 0 ? 0 : order[0];
         if (first != null && first.kind() == IsoTime.Kind.TIME_OF_DAY) {
             refuseMidnight();
         }
@@ -57,14 +53,18 @@ public final class Timeline {
         }
     }
 
-    /** The events that have a time. At equal times starts come first; {@link ClientOrder} knows better. */
-    public IntStream events() {
-        return Arrays.stream(order);
+    /** The order of the events that have a time, without those of the nemesis. Call it once. */
+    public TimeOrder order(ProcessNumbers processes) {
+        int[] events = processes.hasNemesis()
+                ? Arrays.stream(order)
+                        .filter(event -> processes.of(event / 2) != ProcessNumbers.NEMESIS)
+                        .toArray()
+                : order;
+        return new TimeOrder(times, events, Timeline::isEnd);
     }
 
-    /** Whether two events that have times have the same. */
-    public boolean coincide(int event, int other) {
-        return times.compare(event, other) == 0;
+    private static boolean isEnd(int event) {
+        return event % 2 == 1;
     }
 
     public boolean hasEnd(int row) {
@@ -73,7 +73,7 @@ public final class Timeline {
 
     /** Nanoseconds since the first start; -1 if the event has no time or the times have no unit. */
     public long nanos(int event) {
-        return unitNanos < 0 || !times.has(event) ? -1 : times.nanos(event, order[0], unitNanos);
+        return unitNanos < 0 || !times.has(event) ? -1 : times.nanos(event, firstEvent, unitNanos);
     }
 
     /** -1 if the time is negative or too large. */
@@ -88,11 +88,18 @@ public final class Timeline {
 
     /** Null if the event has no time. */
     private @Nullable String text(int event) {
-        String text = rows.get(event / 2).text(column(event));
-        boolean isNone = event % 2 == 1
-                && text != null
-                && !Character.isDigit(text.charAt(0))
-                && NO_TIME.matcher(text).matches();
+        Object content = rows.get(event / 2).get(column(event));
+        // A printed BigDecimal has an exponent that would pass for a spreadsheet's rounding.
+        String text = content instanceof BigDecimal exact
+                ? exact.unscaledValue() + "e" + -exact.scale()
+                : Objects.toString(content, "").strip();
+        if (text.isEmpty() && !isEnd(event)) {
+            throw bad(event, "every operation needs a start time");
+        }
+        boolean isNone = text.isEmpty()
+                || (isEnd(event)
+                        && !Character.isDigit(text.charAt(0))
+                        && NO_TIME.matcher(text).matches());
         return isNone ? null : text;
     }
 
@@ -137,7 +144,7 @@ public final class Timeline {
         int failed = -1;
         int marked = -1;
         for (int event = 0; event < 2 * rows.size(); event++) {
-            long whole = rows.get(event / 2).whole(column(event));
+            long whole = rows.table().cells().whole(rows.code(event / 2, column(event)));
             String text = whole == Cells.NOT_WHOLE ? text(event) : null;
             if (whole != Cells.NOT_WHOLE) {
                 into.add(whole);
@@ -168,19 +175,8 @@ public final class Timeline {
         }
     }
 
-    /** All starts are put before all ends, and the sort is stable. */
-    private int[] sorted(ExactTimes by) {
-        int[] events = new int[2 * rows.size()];
-        int count = 0;
-        for (int kind = 0; kind < 2; kind++) {
-            for (int event = kind; event < events.length; event += 2) {
-                events[count] = event;
-                count += by.has(event) ? 1 : 0;
-            }
-        }
-        events = count < events.length ? Arrays.copyOf(events, count) : events;
-        ExactTimes.sort(events, by::compare);
-        return events;
+    private static int[] sorted(ExactTimes by) {
+        return new TimeOrder(by, by.sorted(), Timeline::isEnd).events();
     }
 
     private BadInput malformed(int event) {

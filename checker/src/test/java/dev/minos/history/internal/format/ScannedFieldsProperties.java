@@ -3,23 +3,19 @@ package dev.minos.history.internal.format;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.history.Format;
-import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.block.BlockOptions;
-import dev.minos.history.internal.rows.Fields;
-import dev.minos.history.internal.text.BadInput;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
-import org.jspecify.annotations.Nullable;
 
 /** The fields that {@code --field} and {@code --join} get from a scanner are those that the general parser gives. */
 final class ScannedFieldsProperties {
@@ -77,35 +73,15 @@ final class ScannedFieldsProperties {
     }
 
     private static List<String> read(String text, boolean isEdn, BlockOptions blocks) throws IOException {
+        Format format = isEdn ? Format.JEPSEN_EDN : Format.JSON;
+        var in = new BufferedInputStream(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+        FileTable file = FileTable.read(format, in, "file", blocks, true, FileTable.tableFor(format));
         List<String> read = new ArrayList<>();
-        FieldMapping mapping = new FieldMapping(List.of(), ReadOptions.Keys.NONE);
-        mapping.divert((fields, line) -> read.add(line + " " + fields));
-        var in = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
-        try {
-            if (isEdn) {
-                new EdnHistoryReader(in, ReadOptions.detect(), Format.JEPSEN_EDN, blocks, mapping).read();
-            } else {
-                new JsonHistoryReader(in, ReadOptions.detect(), blocks, mapping).read();
-            }
-        } catch (BadInput refusal) {
-            read.add(refusal.line() + " " + refusal.getMessage());
+        for (int record = 0; record < file.table().size(); record++) {
+            read.add(
+                    file.table().line(record) + " " + new TreeMap<>(file.table().record(record)));
         }
+        read.add(String.valueOf(file.refusal()));
         return read;
-    }
-
-    @Property(tries = 200, shrinking = ShrinkingMode.OFF)
-    void fieldsAreAMapInTheOrderOfInsertion(@ForAll long seed) {
-        Random random = new Random(seed);
-        Map<String, @Nullable Object> expected = new LinkedHashMap<>();
-        Fields fields = new Fields();
-        for (int step = 0; step < 200; step++) {
-            String name = "n" + random.nextInt(12);
-            switch (random.nextInt(6)) {
-                case 0 -> fields = random.nextBoolean() ? fields.copy() : fields.adopt(expected);
-                case 1, 2 -> assertEquals(expected.remove(name), fields.remove(name));
-                default -> assertEquals(expected.put(name, step), fields.put(name, step));
-            }
-            assertEquals(expected.toString(), fields.toString());
-        }
     }
 }

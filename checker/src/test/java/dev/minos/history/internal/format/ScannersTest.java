@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.Format;
-import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.block.BlockOptions;
 import dev.minos.history.internal.block.LineSource;
 import dev.minos.history.internal.block.ScannedInput;
@@ -13,7 +12,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The usual events take the fast paths, which no comparison of results could show. */
@@ -25,24 +23,18 @@ class ScannersTest {
     void ednMapsAreScannedHoweverTheyAreLaidOut() throws IOException {
         String maps = "{:index 4, :time 91, :type :ok, :process 3, :f :cas, :value [7 [nil 2]], :node \"n1\"}\n"
                 + "{:process 0\r\n :type :invoke :f :append :key \"4\" :value \"x 0 1 y\"}";
-        for (List<String> rules : List.of(List.<String>of(), List.of("key=node"))) {
-            FieldMapping mapping = new FieldMapping(rules, ReadOptions.Keys.NONE);
-            var input = new ScannedInput<>(copies(maps), '}', SMALL, () -> new EdnEventScanner(mapping));
-            for (int i = 0; i < 2 * COPIES; i++) {
-                assertNotNull(input.take(), "map " + i);
-            }
-            assertEquals(-1, input.read());
+        var input = new ScannedInput(copies(maps), SMALL);
+        var scanner = new EdnEventScanner(FileTable.tableFor(Format.JEPSEN_EDN));
+        for (int i = 0; i < 2 * COPIES; i++) {
+            assertTrue(input.scan(scanner), "map " + i);
         }
+        assertEquals(-1, input.read());
     }
 
     @Test
     void jsonObjectsWithNamesOfTheirOwnAreScanned() throws IOException {
-        String rows = "\n{\"Input\":{\"Op\":1,\"Args\":[\"k\",[]]},\"Found\":true,\"Call\":3,\"Return\":5}";
-        var input =
-                new ScannedInput<>(copies(rows), '}', BlockOptions.DEFAULT, () -> new JsonElementScanner(() -> false));
-        for (int i = 0; i < COPIES; i++) {
-            assertNotNull(input.take(), "object " + i);
-        }
+        assertScanned(
+                "{\"Input\":{\"Op\":1,\"Args\":[\"k\",[]]},\"Found\":true,\"Call\":3,\"Return\":1799516942000000005}");
     }
 
     @Test
@@ -56,15 +48,18 @@ class ScannersTest {
 
     @Test
     void jsonLinesAreScannedEvenWithFieldsOfTheirOwn() throws IOException {
-        assertScanned(
-                new JsonEventScanner(),
-                "{\"process\":3,\"request-id\":\"r7\",\"type\":\"invoke\",\"f\":\"cas\",\"value\":[null,\"a\"]}\n");
+        assertScanned("{\"process\":3,\"request-id\":\"r7\",\"type\":\"invoke\",\"f\":\"cas\",\"value\":[null,\"a\"]}");
     }
 
-    private static <T> void assertScanned(LineSource.LineScanner<T> scanner, String line) throws IOException {
-        LineSource<T> lines = new LineSource<>(bytes(line), BlockOptions.DEFAULT, () -> scanner);
+    private static void assertScanned(String object) {
+        byte[] bytes = object.getBytes(StandardCharsets.UTF_8);
+        assertEquals(bytes.length, new JsonScanner().scan(bytes, 0, bytes.length, FileTable.tableFor(Format.JSON)));
+    }
+
+    private static void assertScanned(JepsenLineScanner scanner, String line) throws IOException {
+        LineSource lines = new LineSource(bytes(line), BlockOptions.DEFAULT);
         assertTrue(lines.next());
-        assertNotNull(lines.scanned(), line);
+        assertNotNull(scanner.scan(lines.buffer(), lines.from(), lines.to()), line);
     }
 
     private static InputStream copies(String text) {

@@ -2,6 +2,9 @@ package dev.minos.history.internal.rows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.minos.history.internal.block.BlockOptions;
+import dev.minos.history.internal.table.Cells;
+import dev.minos.history.internal.table.Table;
 import dev.minos.history.internal.text.BadInput;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -26,9 +29,12 @@ final class RowTimesProperties {
             "0 00 007 -1 +1 9999 10000 1.0 a Aa BB \u00e9 \u0661 9223372036854775807 9223372036854775808 9999999999999999999 18446744073709551617"
                     .split(" ", -1));
 
-    private static Table table(CharSequence csv) throws IOException {
+    private static RowFiles table(CharSequence csv) throws IOException {
         byte[] bytes = csv.toString().getBytes(StandardCharsets.UTF_8);
-        return CsvTable.read(new BufferedInputStream(new ByteArrayInputStream(bytes)), null);
+        Table table = new Table(new Cells(null));
+        var in = new BufferedInputStream(new ByteArrayInputStream(bytes));
+        TableFile file = CsvTable.read(in, BlockOptions.DEFAULT, false, table);
+        return new RowFiles(new Rows(table), List.of(file));
     }
 
     @Property(tries = 500, shrinking = ShrinkingMode.OFF)
@@ -44,18 +50,21 @@ final class RowTimesProperties {
             boolean ends = random.nextInt(5) > 0;
             csv.append("read," + start + "@," + (ends ? end + "@" : none) + "\n");
         }
-        Table whole = table(csv.toString().replace("@", ""));
-        Table decimals = table(csv.toString().replace("@", ".0"));
+        RowFiles whole = table(csv.toString().replace("@", ""));
+        RowFiles decimals = table(csv.toString().replace("@", ".0"));
         TimeUnit unit = random.nextInt(5) == 0 ? null : TimeUnit.values()[random.nextInt(4)];
         assertEquals(describe(decimals, unit), describe(whole, unit), csv::toString);
     }
 
-    private static List<?> describe(Table table, @Nullable TimeUnit unit) {
+    private static List<?> describe(RowFiles table, @Nullable TimeUnit unit) {
         try {
             Timeline timeline = new Timeline(table, unit);
             int rows = table.rows().size();
             return List.of(
-                    timeline.events().boxed().toList(),
+                    Arrays.stream(timeline.order(new ProcessNumbers(table.rows()))
+                                    .events())
+                            .boxed()
+                            .toList(),
                     IntStream.range(0, rows).mapToObj(timeline::hasEnd).toList(),
                     IntStream.range(0, 2 * rows).mapToObj(timeline::nanos).toList());
         } catch (BadInput refusal) {
@@ -70,7 +79,7 @@ final class RowTimesProperties {
         int scales = 1 + random.nextInt(22);
         List<BigDecimal> all = new ArrayList<>();
         ExactTimes times = new ExactTimes(1);
-        for (int count = 1 + random.nextInt(70); count > 0; count--) {
+        for (int count = 1 + random.nextInt(300); count > 0; count--) {
             long unscaled = random.nextLong() >> Long.SIZE - digits;
             int scale = random.nextInt(4) == 0 ? random.nextInt(scales) - 1 : 0;
             all.add(BigDecimal.valueOf(unscaled, scale));
@@ -80,8 +89,7 @@ final class RowTimesProperties {
                 times.add(BigDecimal.valueOf(unscaled, scale));
             }
         }
-        int[] order = IntStream.range(0, all.size()).toArray();
-        ExactTimes.sort(order, times::compare);
+        int[] order = times.sorted();
         assertEquals(
                 IntStream.range(0, all.size())
                         .boxed()
@@ -116,7 +124,7 @@ final class RowTimesProperties {
         Random random = new Random(seed);
         List<String> values = new ArrayList<>();
         StringBuilder csv = new StringBuilder("f,value,start,end\n");
-        for (int row = 0; row < 120_000; row++) {
+        for (int row = 0; row < 200_000; row++) {
             String value = random.nextBoolean()
                     ? TEXTS.get(random.nextInt(TEXTS.size()))
                     : Integer.toString(random.nextInt(Integer.MAX_VALUE), random.nextInt(5) == 0 ? 10 : 36);

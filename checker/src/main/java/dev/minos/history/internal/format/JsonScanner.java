@@ -1,12 +1,12 @@
 package dev.minos.history.internal.format;
 
 import dev.minos.history.internal.block.ByteSearch;
-import dev.minos.history.internal.block.LineSource;
 import dev.minos.history.internal.column.PackedSteps;
 import dev.minos.history.internal.column.StepScanner;
 import dev.minos.history.internal.edn.Words;
-import dev.minos.history.internal.format.JepsenEvents.Raw;
-import dev.minos.history.internal.rows.Fields;
+import dev.minos.history.internal.table.Cells;
+import dev.minos.history.internal.table.Field;
+import dev.minos.history.internal.table.Table;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,20 +17,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The fast path for JSON records in the shape that recorders write: on one line, in ASCII and without escapes. Any
- * other goes to Jackson, which also says what is wrong with it. {@code FastPathProperties} holds that they agree. One thread
- * at a time.
+ * other goes to Jackson, which also says what is wrong with it. {@code FastPathProperties} holds that they agree. One thread.
  */
-final class JsonEventScanner implements LineSource.LineScanner<Raw> {
+final class JsonScanner {
     /** The result for a value that is left to Jackson. */
     private static final Object UNUSUAL = new Object();
 
     private static final long NO_NUMBER = Long.MIN_VALUE;
 
-    /** No event is shorter, and scanning shorter lines would take many times their size in memory. */
-    private static final int SHORTEST_EVENT = 24;
-
-    /** So many digits always fit a long. */
-    private static final int MOST_DIGITS = 18;
+    /** So many digits can overflow a long only into its sign. */
+    private static final int MOST_DIGITS = 19;
 
     /** Wider and deeper records are rare. */
     static final int MOST_FIELDS = 40;
@@ -40,63 +36,80 @@ final class JsonEventScanner implements LineSource.LineScanner<Raw> {
     /** A shorter text cannot exceed the limit on the values of an event. */
     private static final int LONGEST_NESTED = 1 << 21;
 
-    private static final long INDEX = packed("index");
-    private static final long TIME = packed("time");
-    private static final long PROCESS = packed("process");
-    private static final long TYPE = packed("type");
-    private static final long F = packed("f");
-    private static final long KEY = packed("key");
-    private static final long VALUE = packed("value");
-    private static final long MODE = packed("mode");
-    private static final long NODE = packed("node");
-
-    private final Fields noFields = new Fields();
     private final Words words = new Words();
     private final StepScanner steps = new StepScanner(StepScanner.Syntax.JSON);
     private byte[] buffer = new byte[0];
     private int at;
     private int end;
-    private boolean hasMergedField;
 
-    @Override
-    public @Nullable Raw scan(byte[] line, int from, int to) {
-        Raw raw = event(line, from, to);
-        return peek() < 0 ? raw : null;
+    static Cells.Syntax syntax() {
+        JsonScanner scanner = new JsonScanner();
+        return (bytes, from, to) -> {
+            scanner.reset(bytes, from, to);
+            return scanner.value();
+        };
     }
 
-    /** The event that starts at {@code from}; null if it is unusual. */
-    @Nullable
-    Raw event(byte[] bytes, int from, int to) {
-        if (!enter(bytes, from, to)) {
-            return null;
-        }
-        hasMergedField = false;
-        Raw raw = new Raw(0);
-        do {
-            if (peek() != '"' || !field(raw)) {
-                return null;
-            }
-        } while (take(','));
-        return take('}') ? raw : null;
-    }
-
-    /** The same for a record whose names are not known: a row, or one that {@code --field} explains. */
-    @Nullable
-    Fields fields(byte[] bytes, int from, int to) {
-        Fields fields = noFields.copy();
-        return enter(bytes, from, to) && members(fields, 0) && at - from >= SHORTEST_EVENT ? fields : null;
-    }
-
-    /** Where the latest scan ended. */
-    int position() {
-        return at;
-    }
-
-    private boolean enter(byte[] bytes, int from, int to) {
+    private void reset(byte[] bytes, int from, int to) {
         buffer = bytes;
         at = from;
         end = to;
-        return to - from >= SHORTEST_EVENT && take('{');
+    }
+
+    /** Puts the fields of the object at {@code from} into the table, and returns its end; -1 if it is unusual. */
+    int scan(byte[] bytes, int from, int to, Table table) {
+        reset(bytes, from, to);
+        if (!take('{')) {
+            return -1;
+        }
+        int position = 0;
+        while (position < MOST_FIELDS && peek() == '"' && field(table, position++)) {
+            if (take('}')) {
+                return at;
+            } else if (!take(',')) {
+                break;
+            }
+        }
+        table.truncate(table.size());
+        return -1;
+    }
+
+    /** Whether only spaces follow the latest object. */
+    boolean isAtEnd() {
+        return peek() < 0;
+    }
+
+    /** Consumes a name and its content; false if either is unusual. */
+    private boolean field(Table table, int position) {
+        int name = at + 1;
+        if (!skipString()) {
+            return false;
+        }
+        int endOfName = at - 1;
+        Field field = table.field(position, buffer, name, endOfName);
+        int first = take(':') ? peek() : -1;
+        int from = at;
+        if (first >= '0' && first <= '9') {
+            long number = whole();
+            field.putWhole(table.size(), Math.max(0, number));
+            return number != NO_NUMBER;
+        } else if (first == '"') {
+            boolean isPlain = skipString();
+            if (isPlain) {
+                field.putText(table.size(), buffer, from + 1, at - 1);
+            }
+            return isPlain;
+        }
+        boolean mayWrap = first == '['
+                && JsonHistoryReader.WRAPPERS.contains(
+                        words.of(buffer, name, endOfName).name());
+        Object value = first < 0 || mayWrap ? UNUSUAL : value();
+        if (value == null) {
+            field.set(table.size(), Cells.NULL);
+        } else if (value != UNUSUAL) {
+            field.putForm(table.size(), buffer, from, at, value);
+        }
+        return value != UNUSUAL;
     }
 
     private boolean members(Map<String, @Nullable Object> into, int depth) {
@@ -105,8 +118,7 @@ final class JsonEventScanner implements LineSource.LineScanner<Raw> {
             if (++count > MOST_FIELDS || peek() != '"' || !(word() instanceof String name) || !take(':')) {
                 return false;
             }
-            boolean mayWrap = peek() == '[' && depth == 0 && JsonHistoryReader.WRAPPERS.contains(name);
-            Object content = mayWrap ? UNUSUAL : content(depth);
+            Object content = content(depth);
             if (content == UNUSUAL) {
                 return false;
             }
@@ -134,69 +146,6 @@ final class JsonEventScanner implements LineSource.LineScanner<Raw> {
             list.add(element);
         }
         return Collections.unmodifiableList(list);
-    }
-
-    /** A short name and its closing quote as one number, which is compared faster than a string. */
-    private static long packed(String name) {
-        return ByteSearch.word((name + '"').getBytes(StandardCharsets.US_ASCII), 0, name.length() + 1);
-    }
-
-    /** Consumes a name and its content; false if either is unusual. */
-    private boolean field(Raw raw) {
-        int from = at + 1;
-        long word = from + 8 <= end ? ByteSearch.word(buffer, from) : ByteSearch.word(buffer, from, end - from);
-        int letters = ByteSearch.leadingLetters(word);
-        long name = letters < 8 ? word & -1L >>> 56 - 8 * letters : 0;
-        int close = name >>> 8 * letters == '"' ? from + letters : ByteSearch.endOfPlainText(buffer, from, end);
-        at = close + 1;
-        if (close == end || buffer[close] != '"' || !take(':')) {
-            return false;
-        }
-        if (name == INDEX) {
-            long index = whole();
-            raw.index = (int) index;
-            return raw.index == index;
-        } else if (name == TIME) {
-            raw.time = number();
-            return raw.time != UNUSUAL;
-        } else if (name == PROCESS) {
-            raw.process = number();
-            return raw.process != UNUSUAL;
-        } else if (name == TYPE) {
-            raw.type = word();
-            return raw.type instanceof String type && JepsenEvents.isType(type);
-        } else if (name == F) {
-            raw.f = word();
-            return raw.f != UNUSUAL;
-        } else if (name == KEY) {
-            raw.key = scalar();
-            return raw.key != UNUSUAL;
-        } else if (name == VALUE) {
-            raw.value = value();
-            return raw.value != UNUSUAL;
-        } else if (name == MODE) {
-            raw.mode = word();
-            return raw.mode != UNUSUAL;
-        } else if (name == NODE) {
-            raw.node = word();
-            return raw.node != UNUSUAL;
-        }
-        return other(words.of(buffer, from, close).name(), scalar(), raw);
-    }
-
-    private boolean other(String field, @Nullable Object content, Raw raw) {
-        // These are merged with an earlier value, whereas the general path keeps only a name's last one.
-        if (field.startsWith("err")
-                || field.startsWith(JepsenEvents.FENCE)
-                || field.equals("token")
-                || field.endsWith("?")) {
-            if (hasMergedField) {
-                return false;
-            }
-            hasMergedField = true;
-        }
-        raw.put(field, JsonHistoryReader.tidied(field, content));
-        return content != UNUSUAL;
     }
 
     private @Nullable Object value() {
@@ -278,7 +227,7 @@ final class JsonEventScanner implements LineSource.LineScanner<Raw> {
             number = number * 10 + digit;
         }
         at = i;
-        if (i == from || i - from > MOST_DIGITS || (i - from > 1 && b[from] == '0')) {
+        if (i == from || i - from > MOST_DIGITS || number < 0 || (i - from > 1 && b[from] == '0')) {
             return NO_NUMBER;
         }
         return negative ? -number : number;

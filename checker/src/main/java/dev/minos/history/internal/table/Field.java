@@ -1,0 +1,143 @@
+package dev.minos.history.internal.table;
+
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** One column of a table: for each record, the {@linkplain Cells code} of a field's content. One thread. */
+public final class Field {
+    static final int PAGE_BITS = 12;
+    static final int PAGE = 1 << PAGE_BITS;
+    private static final int[] EMPTY = new int[PAGE];
+
+    /** The bytes of the words that one field may add to the dictionary. */
+    private static final int WORD_BYTES = 2 << 20;
+
+    private final Cells cells;
+    private int[][] pages = {};
+    /** The pages that this field may write. It shares the others with the field of which it is a copy. */
+    private boolean[] isOwn = {};
+
+    int wordBytes;
+
+    /** The cells of CSV that had spaces around them, as they were written; null if none had. */
+    public @Nullable Field untrimmed;
+
+    public Field(Cells cells) {
+        this.cells = cells;
+    }
+
+    public int code(int record) {
+        int page = record >>> PAGE_BITS;
+        return page < pages.length ? pages[page][record & PAGE - 1] : Cells.MISSING;
+    }
+
+    public boolean has(int record) {
+        return code(record) != Cells.MISSING;
+    }
+
+    public @Nullable Object get(int record) {
+        return cells.get(code(record));
+    }
+
+    public void set(int record, int code) {
+        int page = record >>> PAGE_BITS;
+        if (page >= isOwn.length || !isOwn[page]) {
+            if (code == code(record)) {
+                return;
+            }
+            own(page);
+        }
+        pages[page][record & PAGE - 1] = code;
+    }
+
+    private void own(int page) {
+        if (page >= pages.length) {
+            int known = pages.length;
+            pages = Arrays.copyOf(pages, 2 * page + 1);
+            isOwn = Arrays.copyOf(isOwn, pages.length);
+            Arrays.fill(pages, known, pages.length, EMPTY);
+        }
+        pages[page] = pages[page] == EMPTY ? new int[PAGE] : pages[page].clone();
+        isOwn[page] = true;
+    }
+
+    public void put(int record, @Nullable Object content) {
+        int code = code(record);
+        if (code <= Cells.NULL || !Objects.equals(cells.get(code), content)) {
+            set(record, cells.of(content, this));
+        }
+        if (untrimmed != null) {
+            untrimmed.remove(record);
+        }
+    }
+
+    /** The number must not be negative. */
+    public void putWhole(int record, long number) {
+        set(record, cells.number(number));
+    }
+
+    /** The bytes must be UTF-8. */
+    public void putText(int record, byte[] bytes, int from, int to) {
+        set(record, cells.of(Cells.TEXT, bytes, from, to, null, this));
+    }
+
+    /** Puts a value in the file's syntax, which the scanner may have parsed already. */
+    public void putForm(int record, byte[] bytes, int from, int to, @Nullable Object parsed) {
+        set(record, cells.of(Cells.FORM, bytes, from, to, parsed, this));
+    }
+
+    /** Takes a record's cell from another field. */
+    public void take(int record, Field other) {
+        set(record, other.code(record));
+        if (untrimmed != null || other.untrimmed != null) {
+            untrimmed = untrimmed == null ? new Field(cells) : untrimmed;
+            untrimmed.set(record, other.untrimmed == null ? Cells.MISSING : other.untrimmed.code(record));
+        }
+    }
+
+    public void remove(int record) {
+        set(record, Cells.MISSING);
+    }
+
+    /** How many of the first records have the field. */
+    public int count(int records) {
+        int count = 0;
+        for (int page = 0; page < pages.length && page << PAGE_BITS < records; page++) {
+            count += pages[page] == EMPTY ? 0 : count(pages[page], Math.min(PAGE, records - (page << PAGE_BITS)));
+        }
+        return count;
+    }
+
+    private static int count(int[] codes, int length) {
+        int count = 0;
+        for (int at = 0; at < length; at++) {
+            count += (codes[at] | -codes[at]) >>> 31;
+        }
+        return count;
+    }
+
+    /** A copy takes memory only where it is changed. This field must not be changed while the copy is in use. */
+    public Field copy() {
+        Field copy = new Field(cells);
+        copy.pages = pages.clone();
+        copy.isOwn = new boolean[pages.length];
+        copy.untrimmed = untrimmed == null ? null : untrimmed.copy();
+        return copy;
+    }
+
+    boolean mayAddWord(int bytes) {
+        boolean may = wordBytes < WORD_BYTES;
+        wordBytes += may ? bytes : 0;
+        return may;
+    }
+
+    /** Keeps the first page, which the next records need. */
+    void clear() {
+        pages = Arrays.copyOf(pages, Math.min(1, pages.length));
+        isOwn = Arrays.copyOf(isOwn, pages.length);
+        if (pages.length > 0 && isOwn[0]) {
+            Arrays.fill(pages[0], Cells.MISSING);
+        }
+    }
+}

@@ -1,0 +1,239 @@
+package dev.minos.history.internal.table;
+
+import dev.minos.history.internal.block.ByteSearch;
+import dev.minos.history.internal.edn.Edn;
+import dev.minos.history.internal.text.BadInput;
+import dev.minos.history.internal.text.Limits;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records with named fields: the rows or events of a file, in the file's order. A syntax puts the fields of the record {@link
+ * #size} and then calls {@link #add}. One thread; copies share the dictionary, so other threads must lock {@link #cells}.
+ */
+public final class Table {
+    private static final int BYTES_PER_BATCH = 1 << 20;
+
+    private final Cells cells;
+    private final Map<String, Field> fields = new LinkedHashMap<>();
+    private final Field lines;
+
+    /** A number that a reading notes for each record, in place of a code. A copy starts with zeros. */
+    public final Field marks;
+
+    private int size;
+    private long linesBefore;
+
+    /** By position, the fields of the latest records and their names. The next record mostly has the same. */
+    private Field[] latest = {};
+
+    private byte[][] latestNames = {};
+
+    private Runnable afterBatch = () -> {};
+    private long endOfBatch = BYTES_PER_BATCH;
+
+    public Table(Cells cells) {
+        this(cells, new Field(cells));
+    }
+
+    private Table(Cells cells, Field lines) {
+        this.cells = cells;
+        this.lines = lines;
+        marks = new Field(cells);
+    }
+
+    public Cells cells() {
+        return cells;
+    }
+
+    public int size() {
+        return size;
+    }
+
+    /** The line on which a record starts. The lines of joined files are counted on from file to file. */
+    public long line(int record) {
+        return lines.code(record);
+    }
+
+    /** The names that some record has. */
+    public List<String> names() {
+        List<String> names = new ArrayList<>(fields.keySet());
+        names.removeIf(name -> field(name).count(size) == 0);
+        return names;
+    }
+
+    /** The field of this name, which is empty if no record has it. */
+    public Field field(String name) {
+        Field field = fields.get(name);
+        if (field == null) {
+            field = new Field(cells);
+            fields.put(name, field);
+        }
+        return field;
+    }
+
+    /** The field whose name is these ASCII bytes, and which stands at this position in its record. */
+    public Field field(int position, byte[] bytes, int from, int to) {
+        byte[] name = position < latest.length ? latestNames[position] : null;
+        if (name == null || name.length != to - from || !ByteSearch.equal(name, 0, bytes, from, name.length)) {
+            if (position >= latest.length) {
+                latest = Arrays.copyOf(latest, position + 1);
+                latestNames = Arrays.copyOf(latestNames, position + 1);
+            }
+            latestNames[position] = Arrays.copyOfRange(bytes, from, to);
+            latest[position] = field(new String(bytes, from, to - from, StandardCharsets.ISO_8859_1));
+        }
+        return latest[position];
+    }
+
+    public void put(String name, Field field) {
+        fields.put(name, field);
+    }
+
+    public void remove(String name) {
+        fields.remove(name);
+    }
+
+    /** The fields that a record has. */
+    public Map<String, @Nullable Object> record(int record) {
+        Map<String, @Nullable Object> contents = new LinkedHashMap<>();
+        synchronized (cells) {
+            fields.forEach((name, field) -> {
+                if (field.has(record)) {
+                    contents.put(name, field.get(record));
+                }
+            });
+        }
+        return contents;
+    }
+
+    public Distinct distinct(String name) {
+        synchronized (cells) {
+            return new Distinct(field(name), size);
+        }
+    }
+
+    /** Completes the record whose fields have been put. */
+    public void add(long line) {
+        if (fields.size() > Limits.FIELDS) {
+            throw new BadInput(line, Limits.TOO_MANY_FIELDS);
+        }
+        lines.set(size++, Math.toIntExact(linesBefore + line));
+        if (size % Field.PAGE == 0 || bytes() >= endOfBatch) {
+            afterBatch.run();
+            endOfBatch = bytes() + BYTES_PER_BATCH;
+        }
+    }
+
+    public void add(long line, Map<String, @Nullable Object> record) {
+        record.forEach((name, content) -> field(name).put(size, content));
+        add(line);
+    }
+
+    /** Removes the records from this one on, and the fields that have been put since. */
+    public void truncate(int records) {
+        for (Field field : fields.values()) {
+            for (int record = records; record <= size; record++) {
+                field.remove(record);
+            }
+        }
+        size = records;
+    }
+
+    /** The records that follow are of another file, whose lines are counted on from this one. */
+    public void continueAfter(long line) {
+        linesBefore = line;
+    }
+
+    /** The action runs whenever some thousand records or a megabyte have been added. It may {@link #clear} the table. */
+    public void afterEachBatch(Runnable action) {
+        afterBatch = action;
+    }
+
+    /** About how much memory the contents take. */
+    public long bytes() {
+        return cells.wordBytes + cells.entryBytes;
+    }
+
+    /** Removes all records. The words stay while they are few. */
+    public void clear() {
+        boolean isCrowded = cells.wordBytes > BYTES_PER_BATCH;
+        for (Field field : fields.values()) {
+            field.clear();
+            field.wordBytes = isCrowded ? 0 : field.wordBytes;
+        }
+        cells.clearEntries();
+        if (isCrowded) {
+            cells.clearWords();
+        }
+        size = 0;
+    }
+
+    /** A table of the first records that may be changed, and takes memory only where it is. */
+    public Table copy(int records) {
+        Table copy = new Table(cells, lines);
+        fields.forEach((name, field) -> copy.put(name, field.copy()));
+        copy.size = records;
+        return copy;
+    }
+
+    /** A copy in which the maps and lists that {@code opens} accepts are replaced by fields such as {@code in.key}. */
+    public Table flattened(BiPredicate<String, Object> opens) {
+        return flattened(names(), opens);
+    }
+
+    /** A copy in which only the named fields are {@linkplain #flattened(BiPredicate) opened}. */
+    public Table flattened(Collection<String> names, BiPredicate<String, Object> opens) {
+        Table flat = copy(size);
+        synchronized (cells) {
+            for (String name : names) {
+                Field nested = fields.get(name);
+                for (int record = 0; nested != null && !cells.areTexts() && record < size; record++) {
+                    Object content = nested.get(record);
+                    if (isOpened(name, content, opens)) {
+                        int at = record;
+                        flat.field(name).remove(at);
+                        flatten(
+                                name,
+                                content,
+                                opens,
+                                (path, inner) -> flat.field(path).put(at, inner));
+                    }
+                }
+            }
+        }
+        return flat;
+    }
+
+    /** Passes on a content, or the entries of a map or list that {@code opens} accepts. A map without a name is opened too. */
+    public static void flatten(
+            String path,
+            @Nullable Object content,
+            BiPredicate<String, Object> opens,
+            BiConsumer<String, @Nullable Object> to) {
+        if (!isOpened(path, content, opens)) {
+            to.accept(path, content);
+        } else if (content instanceof Map<?, ?> map) {
+            String prefix = path.isEmpty() ? "" : path + ".";
+            map.forEach((name, inner) -> flatten(prefix + Edn.name(name), inner, opens, to));
+        } else if (content instanceof List<?> list) {
+            for (int i = 0; i < list.size(); i++) {
+                flatten(path + "." + i, list.get(i), opens, to);
+            }
+        }
+    }
+
+    private static boolean isOpened(String path, @Nullable Object content, BiPredicate<String, Object> opens) {
+        return content instanceof Map<?, ?>
+                ? path.isEmpty() || opens.test(path, content)
+                : content instanceof List<?> && opens.test(path, content);
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The records of a file as columns of numbers, whatever their syntax. Start at {@link
+ * dev.minos.history.internal.table.Table}. Not API.
+ */
+@NullMarked
+package dev.minos.history.internal.table;
+
+import org.jspecify.annotations.NullMarked;
