@@ -283,6 +283,20 @@ public final class History {
         return columns.hasLines && ended(i) != NEVER ? (long) ended(i) + columns.endedLineShift.get(i) : 0;
     }
 
+    /**
+     * Loads what the engines need of one key's operations into the processor's cache. They lie far apart, and this loop, unlike
+     * those that decide something at each operation, waits for many at once. The result means nothing. This method is not API.
+     */
+    public int prefetch(Partition partition, int part) {
+        int sum = 0;
+        for (int j = 0, count = partition.operations(part); j < count; j++) {
+            int i = partition.operation(part, j);
+            sum += columns.f.get(i) + columns.outcome.get(i) + columns.argument.get(i) + columns.result.get(i);
+            sum += columns.expected.get(i) + columns.error.get(i) + columns.invoked.get(i) + columns.ended.get(i);
+        }
+        return sum;
+    }
+
     /** Why the operation has its outcome. This method is not API. */
     public Ground ground(int i) {
         return Ground.of(columns.ground.get(i));

@@ -52,6 +52,9 @@ public final class KeyHistories {
     private int metCount;
     private int values;
 
+    /** Keeps the compiler from dropping {@link History#prefetch}. */
+    int prefetched;
+
     public KeyHistories(History history, Partition partition, FailedCas failedCas, Model<?> model) {
         this.history = history;
         this.partition = partition;
@@ -121,6 +124,7 @@ public final class KeyHistories {
     }
 
     private KeyHistory of(int part, IntPredicate wanted) {
+        prefetched = history.prefetch(partition, part);
         int most = partition.operations(part);
         int[] source = new int[most];
         int size = 0;
@@ -140,6 +144,7 @@ public final class KeyHistories {
      * one, which reports that it was the expected one. -1 if there is none. In normal form it is only the read.
      */
     public int contradictoryRefusal(int part) {
+
         for (int j = 0; j < partition.operations(part); j++) {
             if (contradictsItself(partition.operation(part, j))) {
                 return partition.operation(part, j);

@@ -63,19 +63,17 @@ public final class ScannedInput extends InputStream {
                 at = next;
                 return true;
             }
-            // The record may go on in the next block, unless a line ends after a brace.
-            int brace = ByteSearch.indexOf(bytes, at, end, '}');
-            if (end - at >= LONGEST_SCANNED || hasLineEnd(brace) || !fill()) {
+            // The record may go on in the next block.
+            if (end - at >= LONGEST_SCANNED || isWhole() || !fill()) {
                 break;
             }
         }
         return false;
     }
 
-    /** In a file without line ends, half a block must do. */
-    private boolean hasLineEnd(int from) {
-        return from < end
-                && (end - from > options.blockBytes() / 2 || ByteSearch.indexOf(bytes, from, end, '\n') < end);
+    /** Whether the next record seems to end within the buffer, which is so if much follows a closing brace. */
+    private boolean isWhole() {
+        return end - ByteSearch.indexOf(bytes, at, end, '}') > Math.max(options.blockBytes(), end - at) / 2;
     }
 
     @Override

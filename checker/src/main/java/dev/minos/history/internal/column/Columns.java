@@ -3,6 +3,9 @@ package dev.minos.history.internal.column;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The columns of a history, one row an operation in the order of invocation. Written by one builder. */
@@ -10,51 +13,53 @@ public final class Columns {
     /** In {@link #result}: the completion repeats its invocation, which the built-in models take as no result. */
     public static final int ECHO = -2;
 
+    private final List<GrowingColumn> all = new ArrayList<>(32);
+
     public int size;
     /** One past the position of the last event. */
     public int events;
 
-    public final IntColumn invoked;
+    public final IntColumn invoked = add(new IntColumn(0));
     /** Position of the completion event, {@code info} included. */
-    public final IntColumn ended;
+    public final IntColumn ended = add(new IntColumn(History.NEVER));
 
-    public final IntColumn process;
-    public final ShortColumn f;
-    public final IntColumn key;
-    public final IntColumn argument;
-    public final IntColumn expected;
-    public final IntColumn result;
-    public final IntColumn actual;
-    public final ShortColumn outcome;
+    public final IntColumn process = add(new IntColumn(0));
+    public final ShortColumn f = add(new ShortColumn((short) 0));
+    public final IntColumn key = add(new IntColumn(History.NONE));
+    public final IntColumn argument = add(new IntColumn(Values.NULL));
+    public final IntColumn expected = add(new IntColumn(History.NONE));
+    public final IntColumn result = add(new IntColumn(Values.NULL));
+    public final IntColumn actual = add(new IntColumn(History.NONE));
+    public final ShortColumn outcome = add(new ShortColumn((short) Outcome.INFO.ordinal()));
     /** The ordinal of the outcome's {@link Ground}. */
-    public final ShortColumn ground;
+    public final ShortColumn ground = add(new ShortColumn((short) Ground.STATED.ordinal()));
 
-    public final ShortColumn mode;
-    public final ShortColumn node;
+    public final ShortColumn mode = add(new ShortColumn((short) History.NONE));
+    public final ShortColumn node = add(new ShortColumn((short) History.NONE));
     /** 1 for an operation that is marked as final. */
-    public final ShortColumn isFinal;
+    public final ShortColumn isFinal = add(new ShortColumn((short) 0));
 
-    public final LongColumn version;
-    public final IntColumn error;
+    public final LongColumn version = add(new LongColumn(-1));
+    public final IntColumn error = add(new IntColumn(History.NONE));
 
     /** What caused further sends, in the table of errors. */
-    public final IntColumn resent;
+    public final IntColumn resent = add(new IntColumn(History.NONE));
 
-    public final Originals originals = new Originals();
+    public final Originals originals = new Originals(this);
 
-    public final LongColumn invokedNanos;
-    public final LongColumn completedNanos;
+    public final LongColumn invokedNanos = add(new LongColumn(-1));
+    public final LongColumn completedNanos = add(new LongColumn(-1));
     /** The file's {@code index} of the invocation less its position: nothing to store for dense files. */
-    public final IntColumn invokedIndexShift;
+    public final IntColumn invokedIndexShift = add(new IntColumn(0));
     /** The lines of the two events less their positions, if {@link #hasLines}: nothing to store for one event a line. */
-    public final IntColumn invokedLineShift;
+    public final IntColumn invokedLineShift = add(new IntColumn(1));
 
-    public final IntColumn endedLineShift;
+    public final IntColumn endedLineShift = add(new IntColumn(1));
 
     /** The records of the two events in the table of the file, less their positions. */
-    public final IntColumn invokedRecordShift;
+    public final IntColumn invokedRecordShift = add(new IntColumn(0));
 
-    public final IntColumn endedRecordShift;
+    public final IntColumn endedRecordShift = add(new IntColumn(0));
 
     public boolean hasLines;
 
@@ -72,90 +77,16 @@ public final class Columns {
     /** False if the order of the events means something only within each process. */
     public boolean hasRealTime = true;
 
-    public Columns() {
-        invoked = new IntColumn(0);
-        ended = new IntColumn(History.NEVER);
-        process = new IntColumn(0);
-        f = new ShortColumn((short) 0);
-        key = new IntColumn(History.NONE);
-        argument = new IntColumn(Values.NULL);
-        expected = new IntColumn(History.NONE);
-        result = new IntColumn(Values.NULL);
-        actual = new IntColumn(History.NONE);
-        outcome = new ShortColumn((short) Outcome.INFO.ordinal());
-        ground = new ShortColumn((short) Ground.STATED.ordinal());
-        mode = new ShortColumn((short) History.NONE);
-        node = new ShortColumn((short) History.NONE);
-        isFinal = new ShortColumn((short) 0);
-        version = new LongColumn(-1);
-        error = new IntColumn(History.NONE);
-        resent = new IntColumn(History.NONE);
-        invokedNanos = new LongColumn(-1);
-        completedNanos = new LongColumn(-1);
-        invokedIndexShift = new IntColumn(0);
-        invokedLineShift = new IntColumn(1);
-        endedLineShift = new IntColumn(1);
-        invokedRecordShift = new IntColumn(0);
-        endedRecordShift = new IntColumn(0);
-    }
-
-    private Columns(Columns from) {
-        int n = from.size;
-        size = n;
-        events = from.events;
-        invoked = from.invoked.copy(n);
-        ended = from.ended.copy(n);
-        process = from.process.copy(n);
-        f = from.f.copy(n);
-        key = from.key.copy(n);
-        argument = from.argument.copy(n);
-        expected = from.expected.copy(n);
-        result = from.result.copy(n);
-        actual = from.actual.copy(n);
-        outcome = from.outcome.copy(n);
-        ground = from.ground.copy(n);
-        mode = from.mode.copy(n);
-        node = from.node.copy(n);
-        isFinal = from.isFinal.copy(n);
-        version = from.version.copy(n);
-        error = from.error.copy(n);
-        resent = from.resent.copy(n);
-        originals.copyAll(from.originals, n);
-        invokedNanos = from.invokedNanos.copy(n);
-        completedNanos = from.completedNanos.copy(n);
-        invokedIndexShift = from.invokedIndexShift.copy(n);
-        invokedLineShift = from.invokedLineShift.copy(n);
-        endedLineShift = from.endedLineShift.copy(n);
-        invokedRecordShift = from.invokedRecordShift.copy(n);
-        endedRecordShift = from.endedRecordShift.copy(n);
-        hasLines = from.hasLines;
-        hasRealTime = from.hasRealTime;
+    <C extends GrowingColumn> C add(C column) {
+        all.add(column);
+        return column;
     }
 
     /** Lets each column that is used take the memory for so many rows at once. */
     public void expect(int rows) {
-        for (IntColumn column : new IntColumn[] {
-            invoked,
-            ended,
-            process,
-            key,
-            argument,
-            expected,
-            result,
-            actual,
-            error,
-            resent,
-            invokedIndexShift,
-            invokedLineShift,
-            endedLineShift,
-            invokedRecordShift,
-            endedRecordShift
-        }) {
+        for (GrowingColumn column : all) {
             column.expected = rows;
         }
-        f.expected = outcome.expected = ground.expected = mode.expected = node.expected = isFinal.expected = rows;
-        version.expected = invokedNanos.expected = completedNanos.expected = rows;
-        originals.expect(rows);
     }
 
     /** Gives a row the invocation of another, but not its place, process and time. */
@@ -212,45 +143,22 @@ public final class Columns {
     }
 
     public Columns copy() {
-        return new Columns(this);
+        int[] rows = new int[size];
+        Arrays.setAll(rows, row -> row);
+        return of(this, rows);
     }
 
     /** The rows of {@code from} that {@code rows} names. */
     public static Columns of(Columns from, int[] rows) {
         Columns c = new Columns();
-        c.expect(rows.length);
+
         c.size = rows.length;
         c.events = from.events;
         c.hasLines = from.hasLines;
         c.hasRealTime = from.hasRealTime;
         c.ties = from.ties;
-        for (int i = 0; i < rows.length; i++) {
-            int row = rows[i];
-            c.invoked.set(i, from.invoked.get(row));
-            c.ended.set(i, from.ended.get(row));
-            c.process.set(i, from.process.get(row));
-            c.f.set(i, from.f.get(row));
-            c.key.set(i, from.key.get(row));
-            c.argument.set(i, from.argument.get(row));
-            c.expected.set(i, from.expected.get(row));
-            c.result.set(i, from.result.get(row));
-            c.actual.set(i, from.actual.get(row));
-            c.outcome.set(i, from.outcome.get(row));
-            c.ground.set(i, from.ground.get(row));
-            c.mode.set(i, from.mode.get(row));
-            c.node.set(i, from.node.get(row));
-            c.isFinal.set(i, from.isFinal.get(row));
-            c.version.set(i, from.version.get(row));
-            c.error.set(i, from.error.get(row));
-            c.resent.set(i, from.resent.get(row));
-            c.originals.copyRow(from.originals, row, i);
-            c.invokedNanos.set(i, from.invokedNanos.get(row));
-            c.completedNanos.set(i, from.completedNanos.get(row));
-            c.invokedIndexShift.set(i, from.invokedIndexShift.get(row));
-            c.invokedLineShift.set(i, from.invokedLineShift.get(row));
-            c.endedLineShift.set(i, from.endedLineShift.get(row));
-            c.invokedRecordShift.set(i, from.invokedRecordShift.get(row));
-            c.endedRecordShift.set(i, from.endedRecordShift.get(row));
+        for (int i = 0; i < c.all.size(); i++) {
+            c.all.get(i).select(from.all.get(i), rows);
         }
         return c;
     }

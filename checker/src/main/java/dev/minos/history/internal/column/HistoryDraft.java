@@ -57,8 +57,8 @@ public final class HistoryDraft {
     public final short write = functions.id(Operation.WRITE);
     public final short cas = functions.id(Operation.CAS);
 
-    /** Per process the row of its open operation, {@link Processes#IDLE} or {@link #RETIRED}. */
-    private final Processes processes = new Processes();
+    /** Per process the row of its open operation, {@link LongIntMap#ABSENT} or {@link #RETIRED}. */
+    private final LongIntMap processes = new LongIntMap();
 
     private @Nullable BadInput misfit;
     private long line;
@@ -219,7 +219,7 @@ public final class HistoryDraft {
     /** The outcome is unknown, but the process goes on, as it may in a table of operations. */
     public HistoryDraft unknown(int process, @Nullable String error) {
         info(process, error);
-        processes.put(process, Processes.IDLE);
+        processes.put(process, LongIntMap.ABSENT);
         return this;
     }
 
@@ -309,7 +309,7 @@ public final class HistoryDraft {
         if (row < 0) {
             throw new IllegalArgumentException("a completion by process " + process + ", which has no open invocation");
         }
-        processes.put(process, outcome == Outcome.INFO ? RETIRED : Processes.IDLE);
+        processes.put(process, outcome == Outcome.INFO ? RETIRED : LongIntMap.ABSENT);
         columns.endedLineShift.set(row, lineShift());
         columns.endedRecordShift.set(row, record < 0 ? 0 : record - columns.events);
         columns.ended.set(row, columns.events++);

@@ -2,17 +2,12 @@ package dev.minos.history.internal.column;
 
 import java.util.Arrays;
 
-/**
- * A growable column of ints with a default; takes no memory while every value is the default. One writer; a
- * {@link #copy} may be read by anyone.
- */
-public final class IntColumn {
+/** A column of ints. */
+public final class IntColumn extends GrowingColumn {
     private static final int[] NONE = new int[0];
 
     private final int absent;
     private int[] data = NONE;
-    /** How many rows the column will probably have. */
-    int expected;
 
     IntColumn(int absent) {
         this.absent = absent;
@@ -29,7 +24,7 @@ public final class IntColumn {
                 return;
             }
             int filled = data.length;
-            data = Arrays.copyOf(data, i < expected ? expected : Columns.capacity(i + 1));
+            data = Arrays.copyOf(data, capacityFor(i));
             if (absent != 0) {
                 Arrays.fill(data, filled, data.length, absent);
             }
@@ -37,9 +32,12 @@ public final class IntColumn {
         data[i] = value;
     }
 
-    IntColumn copy(int size) {
-        IntColumn copy = new IntColumn(absent);
-        copy.data = data.length == 0 ? NONE : Arrays.copyOf(data, Math.min(size, data.length));
-        return copy;
+    @Override
+    void select(GrowingColumn from, int[] rows) {
+        IntColumn source = (IntColumn) from;
+        data = source.data.length == 0 ? NONE : new int[rows.length];
+        for (int i = 0; i < data.length; i++) {
+            data[i] = source.get(rows[i]);
+        }
     }
 }

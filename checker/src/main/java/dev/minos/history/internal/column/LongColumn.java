@@ -2,17 +2,12 @@ package dev.minos.history.internal.column;
 
 import java.util.Arrays;
 
-/**
- * A growable column of longs with a default; takes no memory while every value is the default. One writer; a
- * {@link #copy} may be read by anyone.
- */
-public final class LongColumn {
+/** A column of longs. */
+public final class LongColumn extends GrowingColumn {
     private static final long[] NONE = new long[0];
 
     private final long absent;
     private long[] data = NONE;
-    /** How many rows the column will probably have. */
-    int expected;
 
     LongColumn(long absent) {
         this.absent = absent;
@@ -29,7 +24,7 @@ public final class LongColumn {
                 return;
             }
             int filled = data.length;
-            data = Arrays.copyOf(data, i < expected ? expected : Columns.capacity(i + 1));
+            data = Arrays.copyOf(data, capacityFor(i));
             if (absent != 0) {
                 Arrays.fill(data, filled, data.length, absent);
             }
@@ -37,9 +32,12 @@ public final class LongColumn {
         data[i] = value;
     }
 
-    LongColumn copy(int size) {
-        LongColumn copy = new LongColumn(absent);
-        copy.data = data.length == 0 ? NONE : Arrays.copyOf(data, Math.min(size, data.length));
-        return copy;
+    @Override
+    void select(GrowingColumn from, int[] rows) {
+        LongColumn source = (LongColumn) from;
+        data = source.data.length == 0 ? NONE : new long[rows.length];
+        for (int i = 0; i < data.length; i++) {
+            data[i] = source.get(rows[i]);
+        }
     }
 }

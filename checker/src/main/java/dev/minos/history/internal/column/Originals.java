@@ -16,9 +16,9 @@ public final class Originals {
 
     private final IntColumn[] parts = new IntColumn[Part.values().length];
 
-    Originals() {
+    Originals(Columns owner) {
         for (int part = 0; part < parts.length; part++) {
-            parts[part] = new IntColumn(UNCHANGED);
+            parts[part] = owner.add(new IntColumn(UNCHANGED));
         }
     }
 
@@ -31,23 +31,5 @@ public final class Originals {
     /** Call it before a cell changes. */
     void keep(Part part, int row, int current) {
         parts[part.ordinal()].set(row, of(part, row, current));
-    }
-
-    void expect(int rows) {
-        for (IntColumn part : parts) {
-            part.expected = rows;
-        }
-    }
-
-    void copyAll(Originals from, int size) {
-        for (int part = 0; part < parts.length; part++) {
-            parts[part] = from.parts[part].copy(size);
-        }
-    }
-
-    void copyRow(Originals from, int fromRow, int row) {
-        for (int part = 0; part < parts.length; part++) {
-            parts[part].set(row, from.parts[part].get(fromRow));
-        }
     }
 }

@@ -2,17 +2,12 @@ package dev.minos.history.internal.column;
 
 import java.util.Arrays;
 
-/**
- * A growable column of shorts with a default; takes no memory while every value is the default. One writer; a
- * {@link #copy} may be read by anyone.
- */
-public final class ShortColumn {
+/** A column of shorts. */
+public final class ShortColumn extends GrowingColumn {
     private static final short[] NONE = new short[0];
 
     private final short absent;
     private short[] data = NONE;
-    /** How many rows the column will probably have. */
-    int expected;
 
     ShortColumn(short absent) {
         this.absent = absent;
@@ -29,7 +24,7 @@ public final class ShortColumn {
                 return;
             }
             int filled = data.length;
-            data = Arrays.copyOf(data, i < expected ? expected : Columns.capacity(i + 1));
+            data = Arrays.copyOf(data, capacityFor(i));
             if (absent != 0) {
                 Arrays.fill(data, filled, data.length, absent);
             }
@@ -37,9 +32,12 @@ public final class ShortColumn {
         data[i] = value;
     }
 
-    ShortColumn copy(int size) {
-        ShortColumn copy = new ShortColumn(absent);
-        copy.data = data.length == 0 ? NONE : Arrays.copyOf(data, Math.min(size, data.length));
-        return copy;
+    @Override
+    void select(GrowingColumn from, int[] rows) {
+        ShortColumn source = (ShortColumn) from;
+        data = source.data.length == 0 ? NONE : new short[rows.length];
+        for (int i = 0; i < data.length; i++) {
+            data[i] = source.get(rows[i]);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.minos.history.internal.column;
 
+import dev.minos.history.internal.block.ByteCursor;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -9,49 +10,31 @@ import org.jspecify.annotations.Nullable;
  * these, ASCII strings without escapes and plain keywords. It gives up on anything else, malformed or not, and
  * {@code StepScannerProperties} holds it to the general parsers. One thread.
  */
-public final class StepScanner {
-    /** How the steps are written. */
-    public enum Syntax {
-        EDN,
-        JSON
-    }
-
+public final class StepScanner extends ByteCursor {
     /** Shorter steps cannot exceed the limit on the values of an event. */
     private static final int LONGEST = 1 << 21;
-    /** So many digits always fit a long. */
-    private static final int MOST_DIGITS = 18;
 
     private static final int LISTS_KEPT = 64;
     private static final byte[] APPEND = "append".getBytes(StandardCharsets.US_ASCII);
 
-    private final boolean json;
-    private final byte[] nil;
     private final StepPacker packer = new StepPacker();
     private final @Nullable RecentList[] recent = new RecentList[LISTS_KEPT];
-    private byte[] bytes = new byte[0];
-    private int at;
-    private int end;
-    private int lineEnds;
     private long number;
 
     public StepScanner(Syntax syntax) {
-        json = syntax == Syntax.JSON;
-        nil = (json ? "null" : "nil").getBytes(StandardCharsets.US_ASCII);
+        super(syntax);
     }
 
     /** The steps that start at {@code buffer[from]} and end before {@code to}; null if it gives up. */
     public @Nullable PackedSteps scan(byte[] buffer, int from, int to) {
-        bytes = buffer;
-        at = from;
-        end = from + Math.min(to - from, LONGEST);
-        lineEnds = 0;
+        reset(buffer, from, from + Math.min(to - from, LONGEST));
         packer.reset();
         if (!open()) {
             return null;
         }
         while (step()) {
             boolean separated = separator();
-            if (close()) {
+            if (take(']')) {
                 return json && separated ? null : packer.finish();
             }
             if (json && !separated) {
@@ -59,16 +42,6 @@ public final class StepScanner {
             }
         }
         return null;
-    }
-
-    /** Where the steps ended. */
-    public int position() {
-        return at;
-    }
-
-    /** How many line ends they have. */
-    public int lineEnds() {
-        return lineEnds;
     }
 
     private boolean step() {
@@ -80,8 +53,7 @@ public final class StepScanner {
             return false;
         }
         boolean packed = open() ? list(packer.hashFrom(key)) : scalar();
-        skipBlanks();
-        return packed && close();
+        return packed && take(']');
     }
 
     private boolean name() {
@@ -101,12 +73,10 @@ public final class StepScanner {
     private boolean scalar() {
         int first = peek();
         if (first == 'n') {
-            int from = at;
-            at = Math.min(end, at + nil.length);
             packer.nil();
-            return Arrays.equals(bytes, from, at, nil, 0, nil.length);
+            return skip(json ? "null" : "nil");
         }
-        if (whole()) {
+        if (number()) {
             packer.whole(number);
             return true;
         }
@@ -124,11 +94,7 @@ public final class StepScanner {
         byte[] b = bytes;
         int i = at + 1;
         if (first == '"') {
-            while (i < end && b[i] >= ' ' && b[i] != '"' && b[i] != '\\') {
-                i++;
-            }
-            at = i + 1;
-            return i < end && b[i] == '"' ? i : -1;
+            return skipString() ? at - 1 : -1;
         }
         while (i < end && ((b[i] >= 'a' && b[i] <= 'z') || (b[i] >= '0' && b[i] <= '9') || b[i] == '-')) {
             i++;
@@ -150,7 +116,7 @@ public final class StepScanner {
         packer.beginWholes();
         at += last.resume(bytes, from, end, packer);
         boolean separated = at > from && separator();
-        for (boolean first = at == from; (first || separated) && whole(); first = false) {
+        for (boolean first = at == from; (first || separated) && number(); first = false) {
             packer.element(number);
             last.add(at - from, packer.contentSize(), number);
             separated = separator();
@@ -160,76 +126,16 @@ public final class StepScanner {
             last.clear();
         }
         packer.endWholes();
-        return !(json && separated) && close();
+        return !(json && separated) && take(']');
     }
 
-    /** Consumes digits into {@link #number}, or nothing. The caller requires a separator or a bracket after them. */
-    private boolean whole() {
-        byte[] b = bytes;
-        int firstDigit = peek() == '-' ? at + 1 : at;
-        int i = firstDigit;
-        long sum = 0;
-        for (int digit; i < end && (digit = b[i] - '0') >= 0 && digit <= 9; i++) {
-            sum = sum * 10 + digit;
-        }
-        int digits = i - firstDigit;
-        if (digits == 0 || digits > MOST_DIGITS || (digits > 1 && b[firstDigit] == '0')) {
-            return false;
-        }
-        number = firstDigit > at ? -sum : sum;
-        at = i;
-        return true;
-    }
-
-    /** Consumes what stands between two elements; false if that does not separate them. */
-    private boolean separator() {
-        int from = at;
-        skipBlanks();
-        if (!json) {
-            return at > from;
-        }
-        if (peek() != ',') {
-            return false;
-        }
-        at++;
-        skipBlanks();
-        return true;
-    }
-
-    private void skipBlanks() {
-        byte[] b = bytes;
-        int i = at;
-        for (; i < end; i++) {
-            byte c = b[i];
-            if (c == '\n') {
-                lineEnds++;
-            } else if (c != ' ' && (c > ',' || !isRareBlank(i))) {
-                break;
-            }
-        }
-        at = i;
-    }
-
-    private boolean isRareBlank(int i) {
-        return bytes[i] == ',' ? !json : bytes[i] == '\t' || (bytes[i] == '\r' && i + 1 < end && bytes[i + 1] == '\n');
+    /** Consumes digits into {@link #number}, or nothing. */
+    private boolean number() {
+        number = whole();
+        return number != NO_NUMBER;
     }
 
     private boolean open() {
-        if (peek() != '[') {
-            return false;
-        }
-        at++;
-        skipBlanks();
-        return true;
-    }
-
-    private boolean close() {
-        boolean found = peek() == ']';
-        at += found ? 1 : 0;
-        return found;
-    }
-
-    private int peek() {
-        return at < end ? bytes[at] : -1;
+        return take('[') && skipBlanks() >= 0;
     }
 }

@@ -1,13 +1,14 @@
 package dev.minos.history.internal.format;
 
 import dev.minos.history.internal.block.BlockOptions;
+import dev.minos.history.internal.block.ByteCursor.Syntax;
 import dev.minos.history.internal.block.ScannedInput;
 import dev.minos.history.internal.column.EdnText;
 import dev.minos.history.internal.edn.Edn;
 import dev.minos.history.internal.edn.EdnReader;
 import dev.minos.history.internal.table.Table;
 import dev.minos.history.internal.text.BadInput;
-import dev.minos.history.internal.text.RecordReader;
+import dev.minos.history.internal.text.StrictReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
@@ -21,16 +22,16 @@ final class EdnHistoryReader {
     private static final EdnText TYPE = new EdnText(":type");
 
     private final ScannedInput input;
-    private final EdnEventScanner scanner;
-    private final RecordReader text;
+    private final RecordScanner scanner;
+    private final StrictReader text;
     private final EdnReader edn;
     private final Table table;
 
     EdnHistoryReader(InputStream in, BlockOptions options, Table table) {
         this.table = table;
         input = new ScannedInput(in, options);
-        scanner = new EdnEventScanner(table);
-        text = new RecordReader(input);
+        scanner = new RecordScanner(Syntax.EDN, table);
+        text = StrictReader.ofRecords(input);
         edn = new EdnReader(text);
     }
 

@@ -57,7 +57,7 @@ final class EventMapping {
     }
 
     /** The events of one table. A large file has several, one after another. */
-    final class Batch {
+    final class OfTable {
         private final Spellings words;
         private final Meanings<Client> clientOf;
         private final Field processes;
@@ -72,7 +72,7 @@ final class EventMapping {
         private final Field replacements;
         private final Field expectations;
 
-        Batch(Spellings words) {
+        OfTable(Spellings words) {
             this.words = words;
             Table table = words.table;
             clientOf = new Meanings<>(table.cells(), EventMapping.this::client);

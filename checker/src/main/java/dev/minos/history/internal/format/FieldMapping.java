@@ -128,7 +128,7 @@ final class FieldMapping {
         for (FieldRule rule : renamings) {
             String name = rule.meaning().equals("order") ? "time" : rule.meaning();
             Field source = from.field(rule.field());
-            if (source.count(from.size()) > 0) {
+            if (source.occurs(from.size())) {
                 seen.add(rule.field());
             }
             Field earlier = name.equals("ignore") ? null : renamed.putIfAbsent(name, source.copy());
@@ -159,7 +159,7 @@ final class FieldMapping {
     /** A standard field keeps its content where the record lacks the one that is named in its place. */
     private void replace(Table table, String name, Field renamed) {
         Field standard = table.field(name);
-        for (int record = standard.count(table.size()) == 0 ? table.size() : 0; record < table.size(); record++) {
+        for (int record = standard.occurs(table.size()) ? 0 : table.size(); record < table.size(); record++) {
             if (!renamed.has(record)) {
                 renamed.take(record, standard);
             } else if (renamed.code(record) == Cells.NULL
@@ -179,7 +179,7 @@ final class FieldMapping {
         private final Spellings words;
         private final boolean isOfRows;
         private final RowMapping ofRow;
-        private final EventMapping.Batch ofEvent;
+        private final EventMapping.OfTable ofEvent;
         private final List<Place> places = new ArrayList<>();
 
         Batch(Table written, Map<String, Field> renamed, Table to, boolean isOfRows) {
@@ -187,11 +187,12 @@ final class FieldMapping {
             rows = new Rows(to);
             words = new Spellings(to);
             ofRow = new RowMapping(responses, keys, words);
-            ofEvent = events.new Batch(words);
+            ofEvent = events.new OfTable(words);
             for (RuleMatcher matcher : matchers) {
                 String name = matcher.rule.field();
                 Field asRenamed = renamed.getOrDefault(name, written.field(name));
-                if (written.field(name).count(to.size()) + asRenamed.count(to.size()) > 0
+                if (written.field(name).occurs(to.size())
+                        || asRenamed.occurs(to.size())
                         || (name.equals("error") && rows.has(Column.ERROR))) {
                     seen.add(name);
                 }

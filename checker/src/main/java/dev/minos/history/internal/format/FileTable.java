@@ -3,6 +3,7 @@ package dev.minos.history.internal.format;
 import dev.minos.history.Format;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.internal.block.BlockOptions;
+import dev.minos.history.internal.block.ByteCursor.Syntax;
 import dev.minos.history.internal.column.Sources;
 import dev.minos.history.internal.rows.CsvTable;
 import dev.minos.history.internal.rows.TableFile;
@@ -37,8 +38,8 @@ record FileTable(
         return new Table(new Cells(
                 switch (format) {
                     case CSV -> null;
-                    case JSON, JSONL -> JsonScanner.syntax();
-                    default -> EdnEventScanner.syntax();
+                    case JSON, JSONL -> Syntax.JSON;
+                    default -> Syntax.EDN;
                 }));
     }
 

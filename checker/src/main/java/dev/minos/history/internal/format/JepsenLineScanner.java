@@ -1,8 +1,9 @@
 package dev.minos.history.internal.format;
 
 import dev.minos.history.Format;
+import dev.minos.history.internal.block.ByteCursor.Syntax;
 import dev.minos.history.internal.block.ByteSearch;
-import dev.minos.history.internal.edn.EdnScanner;
+import dev.minos.history.internal.edn.FormScanner;
 import dev.minos.history.internal.format.JepsenEvents.Raw;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ final class JepsenLineScanner {
     /** The general path's limit on the values of an event cannot be exceeded in such a line. */
     private static final int LONGEST_LINE = 1 << 21;
 
-    private final EdnScanner edn = new EdnScanner();
+    private final FormScanner edn = new FormScanner(Syntax.EDN);
     private final Format format;
 
     JepsenLineScanner(Format format) {
@@ -45,8 +46,8 @@ final class JepsenLineScanner {
         JepsenEvents.Raw raw = new JepsenEvents.Raw(0);
         raw.failedCasObserves = OLD_LOGGER.equals(logger);
         edn.reset(line, process, processEnd);
-        raw.process = edn.form();
-        return raw.process != EdnScanner.UNUSUAL && columns(line, from, type, to, raw) ? raw : null;
+        raw.process = edn.value();
+        return raw.process != FormScanner.UNUSUAL && columns(line, from, type, to, raw) ? raw : null;
     }
 
     /** Reads the type, function and value. */
@@ -70,8 +71,8 @@ final class JepsenLineScanner {
         edn.reset(line, value, to);
         raw.type = type;
         raw.f = function;
-        raw.value = edn.form();
-        return raw.value != EdnScanner.UNUSUAL && edn.position() == to;
+        raw.value = edn.value();
+        return raw.value != FormScanner.UNUSUAL && edn.position() == to;
     }
 
     /** Where the next column starts, after at least one blank; -1 if there is none. */

@@ -4,13 +4,14 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.minos.history.internal.block.BlockOptions;
+import dev.minos.history.internal.block.ByteCursor.Syntax;
 import dev.minos.history.internal.block.ScannedInput;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.Header;
 import dev.minos.history.internal.table.Table;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.JsonErrors;
-import dev.minos.history.internal.text.RecordReader;
+import dev.minos.history.internal.text.StrictReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
@@ -28,24 +29,20 @@ final class JsonHistoryReader {
     static final Set<String> WRAPPERS = Set.of("history", "events", "operations", "ops", "rows");
 
     private final ScannedInput input;
-    private final JsonScanner objects;
-    private final ScannedInput.Scanner elements = this::scanElement;
-    private final RecordReader text;
+    private final RecordScanner scanner;
+    private final StrictReader text;
     private final JsonParser parser;
     private final Table table;
     private boolean started;
-    private boolean inArray;
 
-    /** The line ends that the parser did not see, and those before the latest object that was scanned. */
+    /** The line ends that the parser did not see. */
     private long linesScanned;
-
-    private int lineEnds;
 
     JsonHistoryReader(InputStream in, BlockOptions options, Table table) throws IOException {
         this.table = table;
         input = new ScannedInput(in, options);
-        objects = new JsonScanner();
-        text = new RecordReader(input);
+        scanner = new RecordScanner(Syntax.JSON, table);
+        text = StrictReader.ofRecords(input);
         parser = Json.lenientParser(text);
     }
 
@@ -93,35 +90,14 @@ final class JsonHistoryReader {
     /** The parser stands after a closing brace, and no read goes past one, so it holds no text beyond it. */
     private void addScanned() throws IOException {
         long parsedLines = parser.currentLocation().getLineNr();
-        inArray = parser.getParsingContext().inArray();
-        while (input.scan(elements)) {
-            linesScanned += lineEnds;
-            text.addLines(lineEnds);
+        scanner.followsComma = parser.getParsingContext().inArray();
+        while (input.scan(scanner)) {
+            long line = parsedLines + linesScanned + scanner.lineEndsBefore;
+            linesScanned += scanner.lineEnds();
+            text.addLines(scanner.lineEnds());
             started = true;
-            table.add(parsedLines + linesScanned);
+            table.add(line);
         }
-    }
-
-    private int scanElement(byte[] bytes, int from, int to) {
-        lineEnds = 0;
-        int next = skipBlanks(bytes, from, to);
-        if (inArray != (next < to && bytes[next] == ',')) {
-            return -1;
-        }
-        return objects.scan(bytes, inArray ? skipBlanks(bytes, next + 1, to) : next, to, table);
-    }
-
-    private int skipBlanks(byte[] bytes, int from, int to) {
-        int at = from;
-        for (; at < to; at++) {
-            boolean beforeLineFeed = bytes[at] == '\r' && at + 1 < to && bytes[at + 1] == '\n';
-            if (bytes[at] == '\n') {
-                lineEnds++;
-            } else if (bytes[at] != ' ' && bytes[at] != '\t' && !beforeLineFeed) {
-                break;
-            }
-        }
-        return at;
     }
 
     private void object() throws IOException {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.async.ByteArrayFeeder;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import dev.minos.history.internal.block.BlockOptions;
+import dev.minos.history.internal.block.ByteCursor.Syntax;
 import dev.minos.history.internal.block.LineSource;
 import dev.minos.history.internal.table.Table;
 import dev.minos.history.internal.text.BadInput;
@@ -20,19 +21,20 @@ import org.jspecify.annotations.Nullable;
 /** Reads {@code history.jsonl}: one event on each line, of which the last may be torn. One thread, one file. */
 final class JsonlReader {
     private final LineSource lines;
-    private final JsonScanner scanner = new JsonScanner();
+    private final RecordScanner scanner;
     private final boolean scans;
     private final Table table;
 
     JsonlReader(InputStream in, BlockOptions options, Table table) {
         this.table = table;
         lines = new LineSource(in, options);
+        scanner = new RecordScanner(Syntax.JSON, table);
         scans = options.scans();
     }
 
     void read(Consumer<String> notes) throws IOException {
         while (lines.next()) {
-            if (scans && scanner.scan(lines.buffer(), lines.from(), lines.to(), table) >= 0 && scanner.isAtEnd()) {
+            if (scans && scanner.scan(lines.buffer(), lines.from(), lines.to()) >= 0 && scanner.skipBlanks() < 0) {
                 table.add(lines.line());
             } else if (!lines.blank()) {
                 table.truncate(table.size());

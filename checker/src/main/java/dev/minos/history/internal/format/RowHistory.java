@@ -75,7 +75,7 @@ final class RowHistory {
                 .filter(RowMeanings::isVersion)
                 .map(rows.table()::field)
                 .forEach(alike::split);
-        if (rows.table().marks.count(rows.size()) > 0) {
+        if (rows.table().marks.occurs(rows.size())) {
             alike.split(rows.table().marks);
         }
         if (processes.hasNemesis()) {

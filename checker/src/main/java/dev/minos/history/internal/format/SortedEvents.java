@@ -2,7 +2,7 @@ package dev.minos.history.internal.format;
 
 import dev.minos.history.internal.column.EqualTimes;
 import dev.minos.history.internal.column.HistoryDraft;
-import dev.minos.history.internal.column.Processes;
+import dev.minos.history.internal.column.LongIntMap;
 import dev.minos.history.internal.column.Sources;
 import dev.minos.history.internal.edn.Edn;
 import dev.minos.history.internal.format.JepsenEvents.Raw;
@@ -183,13 +183,13 @@ final class SortedEvents {
     }
 
     private void pair(int[] sorted) {
-        Processes open = new Processes();
+        LongIntMap open = new LongIntMap();
         for (int event : sorted) {
-            int invoked = isOfClient[event] ? open.get(processes[event]) : Processes.IDLE;
-            invocations[event] = invoked == Processes.IDLE ? event : invoked;
+            int invoked = isOfClient[event] ? open.get(processes[event]) : LongIntMap.ABSENT;
+            invocations[event] = invoked == LongIntMap.ABSENT ? event : invoked;
             if (isOfClient[event]) {
-                open.put(processes[event], completes[event] ? Processes.IDLE : event);
-                if (completes[event] == (invoked == Processes.IDLE)) {
+                open.put(processes[event], completes[event] ? LongIntMap.ABSENT : event);
+                if (completes[event] == (invoked == LongIntMap.ABSENT)) {
                     throw new BadInput(
                             records.table.line(event),
                             "by their times, the invocations and completions of process " + processes[event]

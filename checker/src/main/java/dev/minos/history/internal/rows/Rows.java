@@ -45,7 +45,7 @@ public final class Rows extends AbstractList<Row> implements RandomAccess {
         byShape = new Groups(table.size());
         for (String name : names) {
             Field field = table.field(name);
-            if (field.count(table.size()) < table.size()) {
+            if (!field.isComplete(table.size())) {
                 byShape.split(record -> field.has(record) ? 1 : 0);
             }
         }

@@ -2,7 +2,7 @@ package dev.minos.history.internal.rows;
 
 import dev.minos.history.History;
 import dev.minos.history.internal.column.EqualTimes;
-import dev.minos.history.internal.column.Processes;
+import dev.minos.history.internal.column.LongIntMap;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
@@ -55,7 +55,7 @@ public final class TimeOrder {
      * @param operationOf gives an event a number that only the other event of its operation has
      */
     public boolean hasTies(IntUnaryOperator clientOf, IntUnaryOperator operationOf) {
-        Processes latest = new Processes();
+        LongIntMap latest = new LongIntMap();
         for (int start = times.nextTie(events, 0), end; start < events.length; start = times.nextTie(events, end)) {
             end = endOfTie(start);
             for (int at = start; at < end; at++) {

@@ -1,8 +1,11 @@
 package dev.minos.history.internal.table;
 
+import dev.minos.history.internal.block.ByteCursor;
 import dev.minos.history.internal.block.ByteSearch;
+import dev.minos.history.internal.column.LongIntMap;
 import dev.minos.history.internal.column.ValueCodec;
 import dev.minos.history.internal.column.ValueTable;
+import dev.minos.history.internal.edn.FormScanner;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,7 +13,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,21 +46,15 @@ public final class Cells {
     /** The size of a page of spellings. As a length, it stands for a spelling that has an array of its own. */
     private static final int PAGE = (1 << 15) - 1;
 
-    /** Parses a value that a scanner has accepted before. */
-    public interface Syntax {
-        @Nullable
-        Object parse(byte[] bytes, int from, int to);
-    }
-
-    private final @Nullable Syntax syntax;
+    /** Parses a form again; null for CSV. */
+    private final @Nullable FormScanner forms;
 
     private @Nullable Object[] words = new Object[2 * FIRST_WORD];
     private byte[][] spellings = new byte[words.length][];
     private int wordCount = FIRST_WORD;
-    /** Open addressing: the {@link #key} of a word's spelling, and its code; 0 is free. */
-    private long[] keys = new long[64];
+    /** The codes of the words, by the {@link #key} of their spellings. */
+    private LongIntMap spelled = new LongIntMap();
 
-    private int[] codes = new int[keys.length];
     private final Map<Object, Integer> unspelled = new HashMap<>();
 
     /** A whole number, or the complement of a place: an index in {@link #held}, an offset, a length and a kind. */
@@ -75,12 +71,12 @@ public final class Cells {
     long entryBytes;
 
     /** Without a syntax, the cells are those of CSV: texts, among which digits are a number. */
-    public Cells(@Nullable Syntax syntax) {
-        this.syntax = syntax;
+    public Cells(ByteCursor.@Nullable Syntax syntax) {
+        forms = syntax == null ? null : new FormScanner(syntax);
     }
 
     public boolean areTexts() {
-        return syntax == null;
+        return forms == null;
     }
 
     /** Whether the field is missing or null. */
@@ -144,24 +140,17 @@ public final class Cells {
     /** The code of a text or a form. If the scanner has parsed the form already, that is not done again. */
     int of(int kind, byte[] bytes, int from, int to, @Nullable Object parsed, Field field) {
         long key = key(kind, bytes, from, to);
-        int slot = firstSlot(key);
-        for (; keys[slot] != 0; slot = slot + 1 & keys.length - 1) {
-            if (keys[slot] == key && (key > 0 || spells(codes[slot], bytes, from, to))) {
-                return codes[slot];
-            }
-        }
-        if (!field.mayAddWord(BYTES_OF_A_WORD + to - from)) {
+        int code = spelled.get(key);
+        if (code != LongIntMap.ABSENT && (key > 0 || spells(code, bytes, from, to))) {
+            return code;
+        } else if (code != LongIntMap.ABSENT || !field.mayAddWord(BYTES_OF_A_WORD + to - from)) {
             return pack(kind, bytes, from, to);
         }
-        int code = addWord(parsed == null ? parse(kind, bytes, from, to) : parsed, to - from);
+        code = addWord(parsed == null ? parse(kind, bytes, from, to) : parsed, to - from);
         if (key < 0) {
             spellings[code] = Arrays.copyOfRange(bytes, from, to);
         }
-        keys[slot] = key;
-        codes[slot] = code;
-        if (2 * (wordCount - FIRST_WORD) > keys.length) {
-            rehash();
-        }
+        spelled.put(key, code);
         return code;
     }
 
@@ -172,36 +161,11 @@ public final class Cells {
                     | (long) kind << 32
                     | Integer.toUnsignedLong(ValueTable.hash((byte) 0, bytes, from, to));
         }
-        long key = 2 | kind;
-        for (int at = from; at < to; at++) {
-            key = key << 8 | bytes[at] & 0xff;
-        }
-        return key;
-    }
-
-    private int firstSlot(long key) {
-        return (int) (key * 0x9E3779B97F4A7C15L >>> 36) & keys.length - 1;
+        return (2L | kind) << 8 * (to - from) | ByteSearch.word(bytes, from, to - from);
     }
 
     private boolean spells(int code, byte[] bytes, int from, int to) {
         return spellings[code].length == to - from && ByteSearch.equal(spellings[code], 0, bytes, from, to - from);
-    }
-
-    private void rehash() {
-        long[] formerKeys = keys;
-        int[] formerCodes = codes;
-        keys = new long[2 * formerKeys.length];
-        codes = new int[keys.length];
-        for (int former = 0; former < formerKeys.length; former++) {
-            if (formerKeys[former] != 0) {
-                int slot = firstSlot(formerKeys[former]);
-                while (keys[slot] != 0) {
-                    slot = slot + 1 & keys.length - 1;
-                }
-                keys[slot] = formerKeys[former];
-                codes[slot] = formerCodes[former];
-            }
-        }
     }
 
     private int addWord(@Nullable Object content, int length) {
@@ -247,9 +211,11 @@ public final class Cells {
     }
 
     private @Nullable Object parse(int kind, byte[] bytes, int from, int to) {
-        return kind == TEXT
-                ? new String(bytes, from, to - from, StandardCharsets.UTF_8)
-                : Objects.requireNonNull(syntax).parse(bytes, from, to);
+        if (forms == null || kind == TEXT) {
+            return new String(bytes, from, to - from, StandardCharsets.UTF_8);
+        }
+        forms.reset(bytes, from, to);
+        return forms.value();
     }
 
     private int addEntry(long entry) {
@@ -277,7 +243,7 @@ public final class Cells {
     void clearWords() {
         Arrays.fill(words, null);
         Arrays.fill(spellings, null);
-        Arrays.fill(keys, 0);
+        spelled = new LongIntMap();
         unspelled.clear();
         wordCount = FIRST_WORD;
         wordBytes = 0;

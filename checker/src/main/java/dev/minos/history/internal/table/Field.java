@@ -100,21 +100,31 @@ public final class Field {
         set(record, Cells.MISSING);
     }
 
-    /** How many of the first records have the field. */
-    public int count(int records) {
-        int count = 0;
-        for (int page = 0; page < pages.length && page << PAGE_BITS < records; page++) {
-            count += pages[page] == EMPTY ? 0 : count(pages[page], Math.min(PAGE, records - (page << PAGE_BITS)));
+    /** Whether one of the first records has the field. */
+    public boolean occurs(int records) {
+        int record = 0;
+        while (record < records && record >>> PAGE_BITS < pages.length && !has(record)) {
+            record += pages[record >>> PAGE_BITS] == EMPTY ? PAGE : 1;
         }
-        return count;
+        return record < records && has(record);
     }
 
-    private static int count(int[] codes, int length) {
-        int count = 0;
-        for (int at = 0; at < length; at++) {
-            count += (codes[at] | -codes[at]) >>> 31;
+    /** Whether all of the first records have the field. */
+    public boolean isComplete(int records) {
+        for (int from = 0; from < records; from += PAGE) {
+            if (!has(from) || !isComplete(pages[from >>> PAGE_BITS], Math.min(PAGE, records - from))) {
+                return false;
+            }
         }
-        return count;
+        return true;
+    }
+
+    private static boolean isComplete(int[] codes, int length) {
+        int at = 0;
+        while (at < length && codes[at] != Cells.MISSING) {
+            at++;
+        }
+        return at == length;
     }
 
     /** A copy takes memory only where it is changed. This field must not be changed while the copy is in use. */

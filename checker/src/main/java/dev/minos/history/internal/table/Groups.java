@@ -1,5 +1,6 @@
 package dev.minos.history.internal.table;
 
+import dev.minos.history.internal.column.LongIntMap;
 import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
 
@@ -9,7 +10,7 @@ import java.util.function.IntUnaryOperator;
  * ones. One thread.
  */
 public final class Groups {
-    private static final int MOST_SLOTS = 1 << 16;
+    private static final int MOST_SHARED = 1 << 14;
 
     private final int records;
     /** Empty while all records are in one group. */
@@ -18,10 +19,8 @@ public final class Groups {
     private int[] firsts = {0};
     private int size;
 
-    /** Open addressing, during a split: a former group and a code, and the number of their new group from 1. */
-    private long[] keys = {};
-
-    private int[] numbers = {};
+    /** During a split, the new group for a former group and a code. */
+    private LongIntMap numbers = new LongIntMap();
 
     /** Starts with one group. */
     public Groups(int records) {
@@ -82,49 +81,22 @@ public final class Groups {
 
     private void start() {
         groups = groups.length == 0 ? new int[records] : groups;
-        keys = new long[256];
-        numbers = new int[keys.length];
+        numbers = new LongIntMap();
         size = 0;
     }
 
     private void move(int record, int code) {
         long key = (long) groups[record] << 32 | Integer.toUnsignedLong(code);
-        int slot = slot(key);
-        groups[record] = numbers[slot] == 0 ? add(record, key, slot) : numbers[slot] - 1;
+        int group = numbers.get(key);
+        groups[record] = group == LongIntMap.ABSENT ? add(record, key) : group;
     }
 
-    private int slot(long key) {
-        int slot = (int) (key * 0x9E3779B97F4A7C15L >>> 48) & keys.length - 1;
-        while (keys[slot] != key && numbers[slot] != 0) {
-            slot = slot + 1 & keys.length - 1;
-        }
-        return slot;
-    }
-
-    private int add(int record, long key, int slot) {
+    private int add(int record, long key) {
         firsts = size < firsts.length ? firsts : Arrays.copyOf(firsts, Math.min(records, 4 * size));
-        firsts[size++] = record;
-        if (4 * size <= MOST_SLOTS) {
-            keys[slot] = key;
-            numbers[slot] = size;
-            if (4 * size > keys.length) {
-                rehash();
-            }
+        firsts[size] = record;
+        if (size < MOST_SHARED) {
+            numbers.put(key, size);
         }
-        return size - 1;
-    }
-
-    private void rehash() {
-        long[] formerKeys = keys;
-        int[] formerNumbers = numbers;
-        keys = new long[4 * formerKeys.length];
-        numbers = new int[keys.length];
-        for (int former = 0; former < formerKeys.length; former++) {
-            if (formerNumbers[former] != 0) {
-                int slot = slot(formerKeys[former]);
-                keys[slot] = formerKeys[former];
-                numbers[slot] = formerNumbers[former];
-            }
-        }
+        return size++;
     }
 }

@@ -66,7 +66,7 @@ public final class Table {
     /** The names that some record has. */
     public List<String> names() {
         List<String> names = new ArrayList<>(fields.keySet());
-        names.removeIf(name -> field(name).count(size) == 0);
+        names.removeIf(name -> !field(name).occurs(size));
         return names;
     }
 

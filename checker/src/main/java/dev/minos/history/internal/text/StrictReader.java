@@ -13,11 +13,11 @@ import java.nio.charset.StandardCharsets;
  * Decodes text, and refuses malformed bytes with their line: the usual replacement character would make different values
  * equal and so hide violations. Unlike the JDK's reader, it tells whether it holds any input. One thread.
  */
-public class StrictReader extends Reader {
-    static final int BLOCK = 1 << 13;
+public final class StrictReader extends Reader {
+    private static final int BLOCK = 1 << 13;
 
-    /** The JVM counts calls, not iterations, before it compiles a method for good. */
-    private static final int PIECE = 256;
+    /** Parsers read ahead, so the count of a record's characters is off by up to a block at each end. */
+    private static final long LONGEST = Limits.RECORD_LENGTH + 2L * BLOCK;
 
     private final InputStream in;
     private final CharsetDecoder decoder;
@@ -25,10 +25,26 @@ public class StrictReader extends Reader {
     private final CharBuffer chars = CharBuffer.allocate(BLOCK).flip();
     private boolean ended;
     private long line = 1;
+    private long recordLength;
+    /** 0 if the text has no records. */
+    private long recordLine;
 
     StrictReader(InputStream in, Charset charset) {
         this.in = in;
         decoder = charset.newDecoder();
+    }
+
+    /** Decodes UTF-8 for a streaming parser, and stops it within a record that is too long. */
+    public static StrictReader ofRecords(InputStream in) {
+        StrictReader reader = new StrictReader(in, StandardCharsets.UTF_8);
+        reader.startRecord(1);
+        return reader;
+    }
+
+    /** Restarts the count of characters; the line is reported if this record is too long. */
+    public void startRecord(long number) {
+        recordLength = 0;
+        recordLine = number;
     }
 
     /** Decodes one line of UTF-8, or refuses it. */
@@ -66,6 +82,10 @@ public class StrictReader extends Reader {
         }
         int count = Math.min(length, chars.remaining());
         chars.get(to, offset, count);
+        recordLength += count;
+        if (recordLine > 0 && recordLength > LONGEST) {
+            throw new BadInput(recordLine, Limits.TOO_LONG);
+        }
         return count;
     }
 
@@ -76,9 +96,6 @@ public class StrictReader extends Reader {
             ended = count < 0;
             bytes.position(bytes.position() + Math.max(0, count)).flip();
         }
-        if (decoder.charset().equals(StandardCharsets.UTF_8) && decodeAscii()) {
-            return true;
-        }
         // No byte becomes more than one character, so the block always fits. What precedes an error is passed on first.
         if (decoder.decode(bytes, chars.clear(), ended).isError() && chars.position() == 0) {
             throw new BadInput(line, problem(decoder.charset()));
@@ -88,40 +105,6 @@ public class StrictReader extends Reader {
             line += decoded[i] == '\n' ? 1 : 0;
         }
         return chars.flip().hasRemaining();
-    }
-
-    /** Decodes the bytes and counts their lines in one pass, if all are ASCII. */
-    private boolean decodeAscii() {
-        int count = bytes.remaining();
-        int lineEnds = 0;
-        for (int from = 0; from < count && lineEnds >= 0; from += PIECE) {
-            int found =
-                    widen(bytes.array(), bytes.position() + from, chars.array(), from, Math.min(PIECE, count - from));
-            lineEnds = found < 0 ? found : lineEnds + found;
-        }
-        if (count == 0 || lineEnds < 0) {
-            return false;
-        }
-        line += lineEnds;
-        bytes.position(bytes.limit());
-        chars.clear().limit(count);
-        return true;
-    }
-
-    /** Returns the number of line ends; -1 if a byte is not ASCII. */
-    private static int widen(byte[] bytes, int from, char[] to, int offset, int count) {
-        int lineEnds = 0;
-        for (int i = 0; i < count; i++) {
-            byte next = bytes[from + i];
-            to[offset + i] = (char) next;
-            if (next <= '\n') {
-                if (next < 0) {
-                    return -1;
-                }
-                lineEnds += next == '\n' ? 1 : 0;
-            }
-        }
-        return lineEnds;
     }
 
     @Override

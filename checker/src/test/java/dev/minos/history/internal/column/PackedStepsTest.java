@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.minos.history.internal.edn.EdnReader;
-import dev.minos.history.internal.edn.EdnScanner;
+import dev.minos.history.internal.edn.FormScanner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -27,7 +27,7 @@ class PackedStepsTest {
             })
     void scanningAndStoringKeepTheValue(String text) throws IOException {
         Object expected = new EdnReader(text).next();
-        EdnScanner scanner = new EdnScanner();
+        FormScanner scanner = new FormScanner(FormScanner.Syntax.EDN);
         scanner.reset(text.getBytes(StandardCharsets.UTF_8), 0, text.length());
         Object scanned = scanner.value();
         assertEquals(expected, scanned);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.Format;
 import dev.minos.history.internal.block.BlockOptions;
+import dev.minos.history.internal.block.ByteCursor.Syntax;
 import dev.minos.history.internal.block.LineSource;
 import dev.minos.history.internal.block.ScannedInput;
 import java.io.ByteArrayInputStream;
@@ -24,7 +25,7 @@ class ScannersTest {
         String maps = "{:index 4, :time 91, :type :ok, :process 3, :f :cas, :value [7 [nil 2]], :node \"n1\"}\n"
                 + "{:process 0\r\n :type :invoke :f :append :key \"4\" :value \"x 0 1 y\"}";
         var input = new ScannedInput(copies(maps), SMALL);
-        var scanner = new EdnEventScanner(FileTable.tableFor(Format.JEPSEN_EDN));
+        var scanner = new RecordScanner(Syntax.EDN, FileTable.tableFor(Format.JEPSEN_EDN));
         for (int i = 0; i < 2 * COPIES; i++) {
             assertTrue(input.scan(scanner), "map " + i);
         }
@@ -53,7 +54,9 @@ class ScannersTest {
 
     private static void assertScanned(String object) {
         byte[] bytes = object.getBytes(StandardCharsets.UTF_8);
-        assertEquals(bytes.length, new JsonScanner().scan(bytes, 0, bytes.length, FileTable.tableFor(Format.JSON)));
+        assertEquals(
+                bytes.length,
+                new RecordScanner(Syntax.JSON, FileTable.tableFor(Format.JSON)).scan(bytes, 0, bytes.length));
     }
 
     private static void assertScanned(JepsenLineScanner scanner, String line) throws IOException {
