@@ -10,6 +10,7 @@ import dev.minos.report.internal.server.ListedSearch;
 import dev.minos.report.internal.server.Loopback;
 import dev.minos.report.internal.server.RunsIndex;
 import dev.minos.report.internal.server.RunsPage;
+import dev.minos.scenario.internal.result.RunFiles;
 import io.undertow.Undertow;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.handlers.BlockingHandler;
@@ -251,11 +252,13 @@ public final class RunsServer implements AutoCloseable {
         }
         Path directory = inside(run);
         Path parent = Objects.requireNonNull(directory.getParent());
-        if (isWritten(directory) || (searches.apply(parent).isPresent() && isWritten(parent))) {
+        // Later runs of a suite or a search may use the cluster in this directory.
+        boolean isPart = searches.apply(parent).isPresent() || RunDirectories.isSuite(parent);
+        if (isWritten(directory) || (isPart && isWritten(parent))) {
             Loopback.send(
                     exchange,
                     409,
-                    "The run or its search is in progress, or ended without a verdict in the last five minutes.");
+                    "The run, its suite or its search is in progress, or ended without a verdict in the last five minutes.");
             return;
         }
         // If deleting fails halfway, the rest must not pass for a run.
@@ -281,8 +284,13 @@ public final class RunsServer implements AutoCloseable {
         if (search.isPresent()) {
             return search.get().isRunning();
         }
+        long since = Instant.now().minus(STILL_WRITTEN).toEpochMilli();
+        Path suite = directory.resolve("suite.json");
+        if (suite.toFile().lastModified() > since
+                && !RunFiles.object(suite).path("finished").asBoolean(true)) {
+            return true;
+        }
         try (Stream<Path> runs = RunDirectories.isSuite(directory) ? Files.list(directory) : Stream.of(directory)) {
-            long since = Instant.now().minus(STILL_WRITTEN).toEpochMilli();
             return runs.filter(run -> !Files.exists(run.resolve("verdict.json")))
                     .flatMap(run -> Stream.of(run.resolve("run.json"), run.resolve("history.jsonl")))
                     .anyMatch(file -> file.toFile().lastModified() > since);

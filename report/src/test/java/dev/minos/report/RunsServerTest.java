@@ -266,6 +266,18 @@ class RunsServerTest {
         assertEquals(409, delete("killed/20261123T160000-4", token()).statusCode());
     }
 
+    /** Its directory may hold the cluster that the next scenario uses. */
+    @Test
+    void aFinishedScenarioOfASuiteThatGoesOnIsNotDeleted() throws Exception {
+        Path suite = Files.createDirectories(root.resolve("quick/20261123T180000-6"));
+        Files.writeString(suite.resolve("suite.json"), "{\"suite\":\"quick\",\"finished\":false}");
+        Files.writeString(Files.createDirectory(suite.resolve("first")).resolve("verdict.json"), "{}");
+        assertEquals(409, delete("quick/20261123T180000-6/first", token()).statusCode());
+
+        Files.writeString(suite.resolve("suite.json"), "{\"suite\":\"quick\",\"finished\":true}");
+        assertEquals(303, delete("quick/20261123T180000-6/first", token()).statusCode());
+    }
+
     @Test
     void aForeignNameOfThisMachineIsRefused() throws Exception {
         URI address = URI.create(server.address());

@@ -205,13 +205,16 @@ public final class RunJson {
     /** {@code suite.json}. */
     public static String suite(Suite suite, SuiteFacts facts, List<RunResult> results) {
         ObjectNode root = JSON.createObjectNode();
-        Conclusion worst =
+        boolean isFinished = results.size() == suite.scenarios().size();
+        Conclusion soFar =
                 Conclusion.worst(results.stream().map(RunResult::conclusion).toList());
+        Conclusion worst = isFinished ? soFar : Conclusion.worst(List.of(soFar, Conclusion.UNKNOWN));
         root.put("suite", suite.name())
                 .put("description", suite.description())
                 .put("seed", facts.seed())
                 .put("started", facts.started())
                 .put("millis", facts.millis())
+                .put("finished", isFinished)
                 .put("outcome", worst.text())
                 .put("exit", worst.exitCode())
                 .put("command", facts.command());

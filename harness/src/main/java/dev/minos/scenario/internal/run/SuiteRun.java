@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,11 +124,19 @@ public final class SuiteRun {
             if (!isOne()) {
                 write(directory.suite(), RunJson.suite(suite, facts, results));
             }
-            write(directory.junit(), JUnitXml.of(suite.name(), results, suite.skipped()));
+            write(directory.junit(), JUnitXml.of(suite.name(), withUnfinished(), suite.skipped()));
             if (mismatch != null) {
                 throw mismatch;
             }
         }
+    }
+
+    /** The stored results must not pass if the testbed is killed before its last scenario has ended. */
+    private List<RunResult> withUnfinished() {
+        Stream<RunResult> unfinished = suite.scenarios().stream()
+                .skip(results.size())
+                .map(one -> result(one, directory.path(), Conclusion.UNKNOWN, "Not run: the suite has not ended."));
+        return Stream.concat(results.stream(), unfinished).toList();
     }
 
     private boolean sharesWithNext(int index) {

@@ -8,6 +8,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.file.Suite;
+import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.reuse.Systems;
 import java.io.IOException;
@@ -45,6 +46,27 @@ final class SuiteRunTest {
             assertTrue(result.sentence().contains("no such thing"), result.sentence());
         }
         assertTrue(Files.readString(root.resolve("latest/suite.json")).contains("\"exit\" : 3"));
+    }
+
+    @Test
+    void theFilesOfASuiteThatHasNotEndedSaySo() throws IOException, InterruptedException {
+        List<String> seen = new ArrayList<>();
+        run(
+                        (scenario, directory) -> {
+                            if (scenario.name().equals(QUICK.scenarios().get(1).name())) {
+                                seen.add(Files.readString(root.resolve("latest/suite.json")));
+                                seen.add(Files.readString(root.resolve("latest/junit.xml")));
+                            }
+                            throw new IOException("not to be started");
+                        },
+                        new ArrayList<>())
+                .run();
+
+        assertTrue(seen.get(0).contains("\"finished\" : false"), seen::toString);
+        assertTrue(seen.get(1).contains("errors=\"5\""), seen::toString);
+        assertTrue(Files.readString(root.resolve("latest/suite.json")).contains("\"finished\" : true"));
+        String nothingWrong = RunJson.suite(QUICK, new RunJson.SuiteFacts(1, "", 0, ""), List.of());
+        assertTrue(nothingWrong.contains("\"exit\" : 2"), nothingWrong);
     }
 
     @Test
