@@ -276,7 +276,8 @@ final class FindingsTest {
         Files.writeString(finding.run().resolve("system.yaml"), """
                 name: shelf
                 command: [java, -Xmx1g, Shelf, --id, '{id}', '--listen=http://{http}', --batch=64, --pw, hunter2, -phunter2,
-                          -H, 'Authorization: Bearer hunter2', 'sql://me:hunter2@{host}', 'secret=hunter2 b', --pin-token, '1234']
+                          -H, 'Authorization: Bearer hunter2', 'sql://me:hunter2@{host}', 'secret=hunter2 b', --pin-token, '1234',
+                          -listen, '{http}', -peers, '{peers}', -raftAddr, a, -key, '{id}', -psesame, -join]
                 """);
         Path logs = Files.createDirectories(finding.run().resolve("nodes/n1"));
         Files.writeString(
@@ -290,7 +291,7 @@ final class FindingsTest {
         assertTrue(
                 summary.contains(
                         "command  java -Xmx1g Shelf --id {id} --listen=http://{http} --batch=64 --pw *** *** -H *** ***"
-                                + " secret=*** --pin-token ***\n"),
+                                + " secret=*** --pin-token *** -listen {http} -peers {peers} -raftAddr *** -key {id} *** -join\n"),
                 summary);
         assertEquals(1, Pattern.compile("at <init>").matcher(summary).results().count(), summary);
     }
