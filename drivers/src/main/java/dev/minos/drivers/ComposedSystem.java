@@ -5,7 +5,6 @@ import dev.minos.drivers.compose.ComposeSystem;
 import dev.minos.drivers.compose.ProjectLayout;
 import dev.minos.drivers.driver.Connector;
 import dev.minos.drivers.driver.DescribedCluster;
-import dev.minos.drivers.driver.DriverClient;
 import dev.minos.drivers.driver.Nodes;
 import dev.minos.drivers.driver.StoreAccess;
 import dev.minos.drivers.driver.Template;
@@ -20,8 +19,6 @@ import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.Port;
-import dev.minos.system.Reply;
-import dev.minos.system.Request;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.internal.spi.StoreTraits;
 import dev.minos.system.internal.spi.TraitNames;
@@ -52,7 +49,7 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
         Nodes containers = new Containers(site.directory().toAbsolutePath(), site.layout());
         this.connector = description.driver().connect(containers);
         this.statuses = description.statuses(connector, containers);
-        this.access = description.access(connector, containers, client -> new Masking(client, containers));
+        this.access = description.access(connector, containers, client -> client);
     }
 
     /** @param nodes as {@code --compose-nodes} gives them */
@@ -117,31 +114,6 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
         try (access;
                 statuses) {
             super.close();
-        }
-    }
-
-    /** An error goes into the history, and may quote a secret. */
-    private record Masking(DriverClient client, Nodes nodes) implements DriverClient {
-        @Override
-        public Completion attempt(Request request) {
-            Completion done = client.attempt(request);
-            Reply raw = done.reply();
-            String error = raw.error() == null || raw.decided() ? raw.error() : nodes.masked(raw.error());
-            Reply reply = new Reply(
-                    raw.outcome(),
-                    raw.value(),
-                    raw.version(),
-                    error,
-                    raw.refusal(),
-                    raw.node(),
-                    raw.page(),
-                    raw.data());
-            return new Completion(reply, done.exchange());
-        }
-
-        @Override
-        public void close() {
-            client.close();
         }
     }
 

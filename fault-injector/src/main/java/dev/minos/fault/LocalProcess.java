@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.life.FilteredOutput;
 import dev.minos.fault.internal.life.LoggedProcess;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.fault.internal.life.ProcessLog;
@@ -19,10 +20,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +40,8 @@ public final class LocalProcess implements LoggedProcess {
     private final @Nullable Consumer<Process> onStart;
 
     private volatile @Nullable SharedMemory memory;
+    private volatile @Nullable UnaryOperator<String> filter;
+    private volatile @Nullable FilteredOutput output;
     private @Nullable Process process;
     private @Nullable Process strober;
     private boolean paused;
@@ -53,7 +58,7 @@ public final class LocalProcess implements LoggedProcess {
         this.guard = guard;
         this.onExit = onExit;
         this.onStart = onStart;
-        this.lives = new ProcessLog(spec.log());
+        this.lives = new ProcessLog(spec.log(), this::updateLog);
         this.life = lives.new Life();
     }
 
@@ -70,6 +75,19 @@ public final class LocalProcess implements LoggedProcess {
     public LocalProcess using(@Nullable SharedMemory ofCluster) {
         memory = ofCluster;
         return this;
+    }
+
+    /** From its next start on, the output of the process passes through this filter before it enters the log. Not API. */
+    public void filterLog(UnaryOperator<String> ofLines) {
+        filter = ofLines;
+    }
+
+    private void updateLog() {
+        Optional.ofNullable(output).ifPresent(FilteredOutput::copyLines);
+    }
+
+    private void endOutput() {
+        Optional.ofNullable(output).ifPresent(FilteredOutput::close);
     }
 
     public ProcessGuard guard() {
@@ -113,8 +131,11 @@ public final class LocalProcess implements LoggedProcess {
         }
         ProcessBuilder builder =
                 new ProcessBuilder(spec.command()).directory(spec.directory().toFile());
+        endOutput();
+        FilteredOutput filtered = filter == null ? null : new FilteredOutput(spec.log(), filter);
+        output = filtered;
         ProcessBuilder.Redirect log =
-                ProcessBuilder.Redirect.appendTo(spec.log().toFile());
+                ProcessBuilder.Redirect.appendTo(filtered == null ? spec.log().toFile() : filtered.file());
         if (onStart == null) {
             builder.redirectInput(new File("/dev/null"))
                     .redirectErrorStream(true)
@@ -134,13 +155,18 @@ public final class LocalProcess implements LoggedProcess {
         if (onStart != null) {
             onStart.accept(started);
         }
-        Threads.afterExit(started, () -> exited(started, next));
+        Optional.ofNullable(filtered).ifPresent(FilteredOutput::follow);
+        Threads.afterExit(started, () -> {
+            Optional.ofNullable(filtered).ifPresent(FilteredOutput::close);
+            exited(started, next);
+        });
     }
 
     private Process start(ProcessBuilder builder) throws IOException {
         try {
             return guard.start(builder);
         } catch (IOException e) {
+            endOutput();
             throw new IOException("node " + name() + " cannot be started: " + e.getMessage(), e);
         }
     }
@@ -296,7 +322,12 @@ public final class LocalProcess implements LoggedProcess {
 
     @Override
     public synchronized boolean isAlive() {
-        return process != null && process.isAlive();
+        if (process != null && !process.isAlive()) {
+            // Whoever learns of the exit may read the last words next.
+            endOutput();
+            return false;
+        }
+        return process != null;
     }
 
     @Override
@@ -372,6 +403,7 @@ public final class LocalProcess implements LoggedProcess {
     @Override
     public void close() throws IOException {
         kill();
+        endOutput();
     }
 
     private static List<Long> children(Process process) {

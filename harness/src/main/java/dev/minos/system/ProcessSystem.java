@@ -3,6 +3,7 @@ package dev.minos.system;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Disk;
 import dev.minos.fault.FakeClock;
+import dev.minos.fault.LocalProcess;
 import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.internal.language.DiskTrouble;
@@ -15,6 +16,7 @@ import dev.minos.system.internal.host.PortPlan;
 import dev.minos.system.internal.spi.Lifecycle;
 import dev.minos.system.internal.spi.Lifecycle.Readiness;
 import dev.minos.system.internal.spi.LoggedErrors;
+import dev.minos.system.internal.spi.Secrets;
 import dev.minos.system.internal.spi.StartLimit;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
@@ -99,7 +101,11 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
         whole.putAll(means.environment(node));
         Path home = home(node);
         NodeProcess.Spec spec = new NodeProcess.Spec(node, words(node, command), whole, home, home.resolve("node.log"));
-        return wiring.hosts().process(spec, onExit);
+        NodeProcess process = wiring.hosts().process(spec, onExit);
+        if (process instanceof LocalProcess local && !Secrets.of(this).isEmpty()) {
+            local.filterLog(Secrets.of(this)::masked);
+        }
+        return process;
     }
 
     /** A subclass's own kind of process has no record, so the state of its node excuses it. */

@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.internal.support.Waiting;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -78,6 +80,22 @@ final class SecretsIT {
         String again = store.minos(2, store.search().replace("30s", "4s") + " --known " + known);
 
         assertTrue(again.contains("(old)"), again);
+        assertEquals(List.of(), leaks());
+    }
+
+    @Test
+    @TakesLong
+    void aKilledTestbedLeavesNoSecretInALog() throws Exception {
+        store.write("print('using', os.environ['A'])", "environment: {A: '{secret:MY_LOGIN}'}\n");
+        Path log = store.runs().resolve("latest/nodes/n1/node.log");
+        String[] words = (store.run() + " --time 60s --out " + store.runs()).split(" ");
+
+        try (CommandProcess minos = CommandProcess.start(store.directory(), Map.of("MY_LOGIN", SECRET), words)) {
+            assertTrue(Waiting.until(() -> log.toFile().length() > 0, Duration.ofSeconds(60)), minos::output);
+            minos.process().destroyForcibly().waitFor();
+        }
+
+        assertTrue(Files.readString(log).startsWith("using ***"));
         assertEquals(List.of(), leaks());
     }
 

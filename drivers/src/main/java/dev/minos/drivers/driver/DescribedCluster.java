@@ -75,10 +75,7 @@ public interface DescribedCluster
     default List<UnexplainedResponses> unexplained() {
         return access().unexplained().list().stream()
                 .map(one -> new UnexplainedResponses(
-                        one.request(),
-                        one.status(),
-                        one.count(),
-                        access().nodes().masked(one.example())))
+                        one.request(), one.status(), one.count(), access().masked(one.example())))
                 .toList();
     }
 

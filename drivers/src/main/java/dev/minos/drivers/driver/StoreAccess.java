@@ -1,5 +1,7 @@
 package dev.minos.drivers.driver;
 
+import dev.minos.system.Reply;
+import dev.minos.system.Request;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.internal.spi.StoreTraits;
@@ -32,10 +34,43 @@ public record StoreAccess(
         Function<String, DriverClient> open =
                 target -> new WriteMode.Client(writers, connector, its -> its.client(target, timeout, tally));
         if (driver.routing().equals(Routing.NONE)) {
-            return wrapper.apply(open.apply(node));
+            return new Masking(wrapper.apply(open.apply(node)), this);
         }
         PrimaryClient.Finder finder = primaries.finder(system::status, system.nodes(), node);
-        return wrapper.apply(new PrimaryClient(driver.routing(), node, timeout, finder, open));
+        return new Masking(wrapper.apply(new PrimaryClient(driver.routing(), node, timeout, finder, open)), this);
+    }
+
+    /** Returns a text without the secrets of the system file and of a Compose project. */
+    String masked(String text) {
+        return description.secrets().masked(nodes.masked(text));
+    }
+
+    /** An error goes into the history, and may quote a secret. */
+    private record Masking(DriverClient client, StoreAccess access) implements DriverClient {
+        @Override
+        public Completion attempt(Request request) {
+            Completion done = client.attempt(request);
+            Reply raw = done.reply();
+            if (raw.error() == null || raw.decided()) {
+                return done;
+            }
+            String error = access.masked(raw.error());
+            Reply reply = new Reply(
+                    raw.outcome(),
+                    raw.value(),
+                    raw.version(),
+                    error,
+                    raw.refusal(),
+                    raw.node(),
+                    raw.page(),
+                    raw.data());
+            return new Completion(reply, done.exchange());
+        }
+
+        @Override
+        public void close() {
+            client.close();
+        }
     }
 
     @Override

@@ -29,6 +29,11 @@ final class SecretFinder {
                     + "|(?i:authorization: *\\w+))[\"']?[ \\t]*[=: ][ \\t]*" + VALUE + "(?<code> (or|if|and|\\+) )?",
             Pattern.MULTILINE);
     private static final Pattern INLINE = Pattern.compile(Secrets.INLINE);
+
+    /** The option also names ports and directories, which are short, or have no letter, or a slash. */
+    private static final Pattern AFTER_P = Pattern.compile(
+            "(?<!\\S)-p(?: +['\"]?(?=[^\\s'\"]{8})|(?=\\w{8})(?=\\w*\\d))(?=[^\\s'\"]*[a-zA-Z])([^\\s'\"/;]++)(?!/)");
+
     private static final Pattern NAME =
             Pattern.compile("(?:" + Secrets.NAME + "|(?i:(proxy-)?authorization|digest|keyfile|pwfile))=");
     private static final Pattern PREFIXED = Pattern.compile("(?i)(?:(bearer|basic|token|apikey) |\\w+[:=])([^=].*)");
@@ -90,6 +95,7 @@ final class SecretFinder {
 
     private void inText(String text) {
         INLINE.matcher(text).results().forEach(match -> add("password", match.group(1)));
+        AFTER_P.matcher(text).results().forEach(match -> add("password", match.group(1)));
         for (Matcher setting = SETTING.matcher(text); setting.find(); ) {
             String value = setting.group("value").replaceFirst("^([\"'])(.*)\\1$", "$2");
             if (setting.group("code") == null) {

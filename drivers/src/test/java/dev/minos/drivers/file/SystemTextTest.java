@@ -58,10 +58,19 @@ final class SystemTextTest {
                 "command: [store, --max-keys, 100000, --key-prefix, registers, --token-file, /etc/token, --no-auth, --fast]",
                 "headers: {Idempotency-Key: '{id}', Authorization: 'Bearer {secret:TOKEN}'}",
                 "command: [sh, -c, 'store --password \"$PASSWORD\"']",
+                "command: [sh, -c, 'mkdir -p data; mkdir -p logs/node1; store -p 8080 -p 127.0.0.1:80 -p {http} -p2p-port 1']",
                 "items: {key: name, token: /header/revision}"
             })
     void aFileWithoutSecretsIsCopiedAsItIs(String text) {
         assertEquals(text, SystemText.of("a.yaml", text, List.of()).copy());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[store, -p, Example4711]", "[mysqld, -pExample4711]", "[sh, -c, 'store -p Example4711']"})
+    void aPasswordAfterItsShortOptionIsFound(String command) {
+        String copy = SystemText.of("a.yaml", "command: " + command, List.of()).copy();
+
+        assertTrue(copy.startsWith("command: " + command.replace("Example4711", "MASKED")), copy);
     }
 
     @Test

@@ -185,14 +185,20 @@ public record KnownFindings(List<Known> entries) {
                 .toList());
     }
 
+    /** A secret is three asterisks in a log that was masked while it was written, and one for each character in others. */
+    private static List<String> forms(String log) {
+        return List.of(log, log.replaceAll("\\*{4,}", "***"));
+    }
+
     /** Returns the entries whose log text a run has. */
     KnownFindings loggedIn(Path run) throws IOException {
         List<Known> applying = new ArrayList<>(entries);
         Path nodes = new RunDirectory(run).nodes();
         String[] names = nodes.toFile().list();
-        List<String> texts = applying.stream().map(Known::log).toList();
+        List<String> texts =
+                applying.stream().flatMap(known -> forms(known.log).stream()).toList();
         List<String> unlogged = names == null ? texts : LogScan.unlogged(nodes, List.of(names), texts);
-        applying.removeIf(known -> !known.log.isEmpty() && unlogged.contains(known.log));
+        applying.removeIf(known -> !known.log.isEmpty() && unlogged.containsAll(forms(known.log)));
         return new KnownFindings(applying);
     }
 

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProcessLog {
     private final Path log;
+    private final Runnable updating;
     private final List<ProcessEvent> events = new ArrayList<>();
     private final ExitRule rule = new ExitRule();
     private final List<Exposure> exposures = new ArrayList<>();
@@ -55,7 +56,18 @@ public final class ProcessLog {
     }
 
     public ProcessLog(Path log) {
+        this(log, () -> {});
+    }
+
+    /** @param updating writes what the node has printed into its log, if that does not happen at once */
+    public ProcessLog(Path log, Runnable updating) {
         this.log = log;
+        this.updating = updating;
+    }
+
+    /** Makes the log hold every line that the node has printed so far. */
+    public void updateLog() {
+        updating.run();
     }
 
     /** A log for a user's own kind of process, which records nothing here and is only told that it may exit. */
@@ -110,6 +122,7 @@ public final class ProcessLog {
                         add(Kind.JOINING, 0, "");
                     }
                     refresh();
+                    updateLog();
                     if (rule.isRestarting()
                             && rule.ofExit(code).isCrash()
                             && !ExitRule.isFatal(code)
@@ -257,6 +270,7 @@ public final class ProcessLog {
     /** An error that is new at this look may be the cause of every line since the previous one. */
     private void observe() {
         long before = logBytes;
+        updateLog();
         try {
             logBytes = Files.size(log);
         } catch (IOException | ClosedFileSystemException e) {

@@ -110,8 +110,12 @@ public final class ProcessGroup implements LoggedProcess {
         this.log = log;
         this.starter = starter;
         this.onExit = onExit;
-        this.lives = new ProcessLog(log);
+        this.lives = new ProcessLog(log, this::updateLog);
         this.last = new Start();
+    }
+
+    private void updateLog() {
+        last.members.forEach(member -> member.lives().updateLog());
     }
 
     @Override

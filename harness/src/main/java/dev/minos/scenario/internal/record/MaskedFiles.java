@@ -15,6 +15,8 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -43,30 +45,63 @@ public record MaskedFiles(Secrets secrets) {
 
     /** Masks a directory with any number of runs, whose nodes have stopped. Each file that cannot be masked is told. */
     public void maskAll(Path directory, Consumer<String> told) {
-        if (!secrets.isEmpty()) {
-            visit(directory, false, told);
+        if (secrets.isEmpty()) {
+            return;
+        }
+        List<Path> unmaskable = new ArrayList<>();
+        visit(directory, false, unmaskable, told);
+        if (!unmaskable.isEmpty()) {
+            moveAway(unmaskable, directory, told);
         }
     }
 
-    private void visit(Path path, boolean isOfNode, Consumer<String> told) {
+    private void visit(Path path, boolean isOfNode, List<Path> unmaskable, Consumer<String> told) {
         String name = String.valueOf(path.getFileName());
         try {
             if (Files.isRegularFile(path, NOFOLLOW_LINKS)) {
                 mask(path, isOfNode ? "" : name);
             } else if (isOfNode && name.matches("data(\\.whole|\\.saved)?|disk")) {
-                // The store's own data must still open.
                 secrets.configFiles().stream()
                         .filter(file -> file.startsWith("data/"))
-                        .forEach(file -> visit(path.resolve(file.substring("data/".length())), true, told));
+                        .forEach(file -> visit(path.resolve(file.substring("data/".length())), true, unmaskable, told));
+                unmaskable.addAll(withSecrets(path));
             } else if (Files.isDirectory(path, NOFOLLOW_LINKS)) {
                 boolean isHome =
                         path.resolveSibling("").endsWith("nodes") && !Files.exists(path.resolve("scenario.yaml"));
                 try (Stream<Path> children = Files.list(path)) {
-                    children.toList().forEach(child -> visit(child, isOfNode || isHome, told));
+                    children.toList().forEach(child -> visit(child, isOfNode || isHome, unmaskable, told));
                 }
             }
         } catch (IOException | UncheckedIOException e) {
             told.accept("warning: secrets may be left in " + path + ": " + Reason.of(e));
+        }
+    }
+
+    private List<Path> withSecrets(Path data) throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (Stream<Path> paths = Files.walk(data)) {
+            for (Path file : paths.filter(one -> Files.isRegularFile(one, NOFOLLOW_LINKS))
+                    .toList()) {
+                if (!chunksWithSecrets(file).isEmpty()) {
+                    found.add(file);
+                }
+            }
+        }
+        return found;
+    }
+
+    /** The store's own data must still open, so a file of it is not changed. It goes where only its owner can read it. */
+    private static void moveAway(List<Path> files, Path directory, Consumer<String> told) {
+        try {
+            Path elsewhere = Files.createTempDirectory("minos-data-");
+            for (Path file : files) {
+                Path moved = elsewhere.resolve(directory.relativize(file));
+                Files.createDirectories(moved.resolveSibling(""));
+                Files.move(file, moved);
+            }
+            told.accept("warning: the files of the nodes' data that have a secret were moved to " + elsewhere);
+        } catch (IOException e) {
+            told.accept("warning: secrets may be left in the nodes' data in " + directory + ": " + Reason.of(e));
         }
     }
 
@@ -104,21 +139,32 @@ public record MaskedFiles(Secrets secrets) {
         AtomicFiles.move(part, file);
     }
 
-    /** A log may have any bytes and any size. */
     private void blank(Path file) throws IOException {
+        for (long position : chunksWithSecrets(file)) {
+            byte[] blanked = secrets.blanked(chunk(file, position)).getBytes(ISO_8859_1);
+            try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+                out.seek(position);
+                out.write(blanked);
+            }
+        }
+    }
+
+    /** Returns the positions of the chunks that have a secret. A file may have any bytes and any size. */
+    private List<Long> chunksWithSecrets(Path file) throws IOException {
+        List<Long> positions = new ArrayList<>();
         for (long position = 0; position < Files.size(file); position += CHUNK_BYTES) {
-            String chunk;
-            try (InputStream in = Files.newInputStream(file)) {
-                in.skipNBytes(position);
-                chunk = new String(in.readNBytes(CHUNK_BYTES + OVERLAP_BYTES), ISO_8859_1);
+            String chunk = chunk(file, position);
+            if (!secrets.masked(chunk).equals(chunk)) {
+                positions.add(position);
             }
-            String blanked = secrets.mayBeIn(chunk) ? secrets.blanked(chunk) : chunk;
-            if (!blanked.equals(chunk)) {
-                try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
-                    out.seek(position);
-                    out.write(blanked.getBytes(ISO_8859_1));
-                }
-            }
+        }
+        return positions;
+    }
+
+    private static String chunk(Path file, long position) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            in.skipNBytes(position);
+            return new String(in.readNBytes(CHUNK_BYTES + OVERLAP_BYTES), ISO_8859_1);
         }
     }
 

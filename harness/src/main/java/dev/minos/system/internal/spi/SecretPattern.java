@@ -20,7 +20,14 @@ final class SecretPattern {
     /** So many characters from the start of a secret count as the secret. */
     private static final int ENOUGH = 12;
 
-    private static final int SHORTEST_WITHIN_WORDS = 10;
+    private static final int SHORTEST_IN_BASE64 = 8;
+
+    /** Such a secret may be part of another word or number. */
+    private static final Pattern COMMON = Pattern.compile(".{0,5}|\\p{L}\\p{Ll}{0,8}|\\p{Lu}{0,9}|[\\d.-]{0,9}");
+
+    /** What ends in a word's character and is no part of the next word: an escape, a color code, or the option -p. */
+    private static final String BORDER = "-p|\\dm|\\\\[a-z]|\\\\[0-7]{1,3}|(?:%|\\\\x|\\\\u00|%25)\\p{XDigit}{2}";
+
     private static final Map<String, String> NAMED = Map.of(
             "&", "&amp;|", "<", "&lt;|", ">", "&gt;|", "\"", "&quot;|", "'", "&apos;|''|", " ", "\\+|", "\t", "\\\\t|");
 
@@ -47,7 +54,7 @@ final class SecretPattern {
                             .encodeToString(bytes)
                             .substring((4 * offset + 2) / 3, 4 * bytes.length / 3);
                 })
-                .filter(text -> text.length() >= SHORTEST_WITHIN_WORDS);
+                .filter(text -> text.length() >= SHORTEST_IN_BASE64);
     }
 
     /** As it is, as bytes, in a URL, in XML, or in a string literal, which may be within another one. */
@@ -84,9 +91,8 @@ final class SecretPattern {
         if (isOrdinary) {
             return "(?<=[=:'\"])" + all + "(?!\\w)";
         }
-        // A short secret may be part of a word, so it must stand alone, or follow -p or a color code.
-        return characters.size() < SHORTEST_WITHIN_WORDS
-                ? "(?=%1$s(?!\\w))(?:(?<!\\w)|(?<=-p|\\dm))%1$s".formatted(all)
+        return COMMON.matcher(secret).matches()
+                ? "(?=%1$s(?!\\w))(?:(?<!\\w)|(?<=%2$s))%1$s".formatted(all, BORDER)
                 : all;
     }
 

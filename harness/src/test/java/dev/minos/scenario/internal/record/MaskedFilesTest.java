@@ -1,14 +1,18 @@
 package dev.minos.scenario.internal.record;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.minos.fault.internal.support.Trees;
 import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +39,11 @@ final class MaskedFilesTest {
             verdict.json | opensesame1 | {"sentence":"Basic cm9vdDpvcGVuc2VzYW1lMQ=="} | {"sentence":"Basic cm9vdDp***Q=="}
             verdict.json | opensesame1 | {"sentence":"Basic Ym9iOm9wZW5zZXNhbWUx"} | {"sentence":"Basic Ym9iOm***"}
             nodes/n1/a.json | sesame | {"key":"sesame"} | {"key":"******"}
-            nodes/n1/data/journal | sesame | sesame | sesame
+            nodes/n1/data/journal | sesame | other | other
+            nodes/n1/node.log | Zq7x9Kp2 | a\\r\\nZq7x9Kp2 me%3AZq7x9Kp2 xZq7x9Kp2y | a\\r\\n******** me%3A******** x********y
+            nodes/n1/node.log | sesame | \\nsesame %3Asesame \\x00sesame sesames | \\n****** %3A****** \\x00****** sesames
+            verdict.json | Zq7x9Kp2 | {"sentence":"Basic bWU6WnE3eDlLcDI="} | {"sentence":"Basic bWU6***I="}
+            verdict.json | Zq7x9Kp2 | {"sentence":"Basic cm9vdDpacTd4OUtwMg=="} | {"sentence":"Basic cm9vdDp***g=="}
             """)
     void secretsAreMaskedAndDataStays(String name, String secret, String text, String expected, @TempDir Path run)
             throws IOException {
@@ -46,5 +54,23 @@ final class MaskedFilesTest {
         new MaskedFiles(new Secrets(Stream.of(secret), List.of())).maskAll(run, Assertions::fail);
 
         assertEquals(expected + "\n", Files.readString(file));
+    }
+
+    @Test
+    void aFileOfTheStoresDataThatHasASecretLeavesTheRunUnchanged(@TempDir Path run) throws IOException {
+        Path data = Files.createDirectories(run.resolve("nodes/n1/data/wal"));
+        Path journal = Files.writeString(data.resolve("journal"), "login sesame");
+        List<String> told = new ArrayList<>();
+
+        new MaskedFiles(new Secrets(Stream.of("sesame"), List.of())).maskAll(run, told::add);
+
+        assertFalse(Files.exists(journal));
+        assertEquals(1, told.size(), told::toString);
+        Path kept = Path.of(told.get(0).replaceFirst(".* to ", ""));
+        try {
+            assertEquals("login sesame", Files.readString(kept.resolve("nodes/n1/data/wal/journal")));
+        } finally {
+            Trees.remove(kept);
+        }
     }
 }
