@@ -17,6 +17,7 @@ import dev.minos.checker.internal.model.MultiRegisterModel;
 import dev.minos.checker.internal.model.MutexModel;
 import dev.minos.checker.internal.model.QueueModel;
 import dev.minos.checker.internal.model.RegisterModel;
+import dev.minos.checker.internal.model.ReturningCounter;
 import dev.minos.checker.internal.model.SetModel;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,8 @@ public final class Models {
             new AppendModel(),
             new MutexModel(),
             new CounterModel(),
+            new ReturningCounter(true),
+            new ReturningCounter(false),
             new SetModel(),
             new QueueModel(),
             new MultiRegisterModel());

@@ -40,6 +40,8 @@ public final class ModelProperties {
         boolean read = random.nextBoolean();
         return switch (model) {
             case "counter" -> read ? new Call("read", null, x + random.nextInt(2)) : new Call("add", 1 + x % 2, null);
+            case "add-and-get", "get-and-add" ->
+                read ? new Call("read", null, x) : new Call("add", 1 + x / 2, (long) random.nextInt(4));
             case "mutex" -> new Call(read ? "acquire" : "release", null, null);
             case "set" ->
                 read

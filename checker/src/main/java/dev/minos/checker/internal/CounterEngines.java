@@ -40,7 +40,11 @@ public final class CounterEngines extends Engines {
 
     @Override
     public <S> Finding search(ConfiguredModel<S> model, S initial, ModelHistory history, SearchBudget budget) {
-        return ModelSearch.depthFirst(
-                new ResumedModel<>(model, initial), history, budget, CounterCeiling.of(model, (Long) initial, history));
+        CounterCeiling ceiling = CounterCeiling.of(
+                model,
+                (Long) initial,
+                history,
+                op -> model.observes(op) && op.result() instanceof Long value ? value : null);
+        return ModelSearch.depthFirst(new ResumedModel<>(model, initial), history, budget, ceiling);
     }
 }

@@ -70,6 +70,16 @@ public class Engines {
         return List.of();
     }
 
+    /** True if the model tests the result of every update, so that none can mean something else. */
+    public boolean usesEveryResult() {
+        return false;
+    }
+
+    /** Decodes an operation for a built-in model. */
+    public Operation operation(History history, int op) {
+        return history.operation(op);
+    }
+
     /**
      * Selects the operations that the model may refuse although it has accepted another one of their function.
      *

@@ -18,6 +18,8 @@ record Workload(String name, String model, Function<Shape, SimulatedObject> obje
             new Workload("mutex", shape -> new Mutex()),
             new Workload("counter", shape -> new Counter(1)),
             new Workload("counter-unequal", "counter", shape -> new Counter(5)),
+            new Workload("add-and-get", shape -> new ReturningCounter(true, 1)),
+            new Workload("get-and-add", shape -> new ReturningCounter(false, 5)),
             new Workload("set", GrowingSet::new),
             new Workload("queue", shape -> new Queue(Long.MAX_VALUE)),
             new Workload("queue-repeated", "queue", shape -> new Queue(1_000)),

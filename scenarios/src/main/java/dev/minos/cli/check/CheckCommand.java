@@ -79,8 +79,8 @@ public final class CheckCommand implements Callable<Integer> {
             names = "--model",
             paramLabel = "M",
             description =
-                    "Model: kv, register, cas-register, kv-append, mutex, counter, set, queue or multi-register; or the"
-                            + " weaker total-queue, set-full, set-final, counter-bounds, counter-final, unique-ids"
+                    "Model: kv, register, cas-register, kv-append, mutex, counter, add-and-get, get-and-add, set, queue"
+                            + " or multi-register; or the weaker total-queue, set-full, set-final, counter-bounds, counter-final, unique-ids"
                             + " or kafka (docs/reference/invariants.md)."
                             + " For transactions: list-append, rw-register or bank."
                             + " Or your own model's class, on MINOS_CLASSPATH (docs/guides/write-a-model.md)."

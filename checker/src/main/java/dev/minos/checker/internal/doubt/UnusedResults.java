@@ -89,12 +89,16 @@ final class UnusedResults {
 
     static @Nullable String unexplained(Question question) {
         ConfiguredModel<?> model = question.model();
-        return model == null || !model.isBuiltIn() ? null : new UnusedResults(question, model).unexplained();
+        return model == null || !model.isBuiltIn() || model.engines().usesEveryResult()
+                ? null
+                : new UnusedResults(question, model).unexplained();
     }
 
     static @Nullable String refusals(Question question) {
         ConfiguredModel<?> model = question.model();
-        return model == null || !model.isBuiltIn() ? null : new UnusedResults(question, model).refusals();
+        return model == null || !model.isBuiltIn() || model.engines().usesEveryResult()
+                ? null
+                : new UnusedResults(question, model).refusals();
     }
 
     private @Nullable String unexplained() {

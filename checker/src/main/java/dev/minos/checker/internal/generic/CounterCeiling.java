@@ -1,29 +1,29 @@
 package dev.minos.checker.internal.generic;
 
-import dev.minos.checker.internal.model.ConfiguredModel;
+import dev.minos.checker.Model;
 import dev.minos.checker.internal.model.CounterModel;
 import dev.minos.history.Operation;
 import java.util.Arrays;
-import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prunes the search of a counter whose adds all have one sign, here taken as positive. A read that has not taken effect
- * must see at least the present value plus the outstanding adds that precede the read. Without this test the search notices an
- * excess only at that read, and first tries every subset of the indeterminate adds.
+ * Prunes the search of a counter whose adds all have one sign, here taken as positive. An operation that reports the value and
+ * has not taken effect must find at least the present value plus the outstanding adds that precede it. Without this test the
+ * search notices an excess only at that operation, and first tries every subset of the indeterminate adds.
  */
 public final class CounterCeiling {
     private final ModelHistory h;
     private final long sign;
     /** The amount of each add, and 0 for a read. */
     private final long[] amount;
-    /** The result of each read that returned a number, and {@link Long#MAX_VALUE} for any other operation. */
+    /** The value that each operation reports to have found, and {@link Long#MAX_VALUE} for any other operation. */
     private final long[] seen;
     /** For each moment, the highest value that later reads allow if no add that completes from then on has taken effect. */
     private final long[] ceiling;
 
-    private CounterCeiling(ConfiguredModel<?> model, ModelHistory h, long[] amount, long sign) {
+    private CounterCeiling(Function<Operation, @Nullable Long> found, ModelHistory h, long[] amount, long sign) {
         this.h = h;
         this.amount = amount;
         this.sign = sign;
@@ -33,24 +33,28 @@ public final class CounterCeiling {
         for (int at = h.events.length - 1; at >= 0; at--) {
             int event = h.events[at];
             if (event >= 0) {
-                Operation op = h.operations.get(event);
-                seen[event] = model.observes(op) && op.result() instanceof Long value ? sign * value : Long.MAX_VALUE;
+                Long value = h.required(event) ? found.apply(h.operations.get(event)) : null;
+                seen[event] = value == null ? Long.MAX_VALUE : sign * value;
             }
             ceiling[at] = event < 0 ? ceiling[at + 1] - sign * amount[~event] : Math.min(ceiling[at + 1], seen[event]);
         }
     }
 
-    /** Returns null unless the counter moves one way and cannot overflow. */
-    public static @Nullable CounterCeiling of(ConfiguredModel<?> model, long initial, ModelHistory h) {
-        CounterModel counter = new CounterModel();
+    /**
+     * Returns null unless the counter moves one way and cannot overflow.
+     *
+     * @param found returns the value just before an operation that succeeded, or null if its result does not say
+     */
+    public static @Nullable CounterCeiling of(
+            Model<?> model, long initial, ModelHistory h, Function<Operation, @Nullable Long> found) {
         long[] amount = h.operations.stream()
-                .mapToLong(op -> counter.observes(op) ? 0 : Objects.requireNonNull(counter.step(0L, op)))
+                .mapToLong(op -> CounterModel.amount(model, op))
                 .toArray();
         long sign = Arrays.stream(amount).anyMatch(each -> each < 0) ? -1 : 1;
         double reach = Math.abs((double) initial)
                 + sign * Arrays.stream(amount).asDoubleStream().sum();
         return reach < 0x1p61 && Arrays.stream(amount).allMatch(each -> Long.signum(each) != -sign)
-                ? new CounterCeiling(model, h, amount, sign)
+                ? new CounterCeiling(found, h, amount, sign)
                 : null;
     }
 

@@ -2,7 +2,9 @@ package dev.minos.checker.internal.interpret;
 
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;
+import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.MultiRegisterModel.Step;
+import dev.minos.checker.internal.model.ReturningCounter;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.column.Members;
@@ -40,6 +42,7 @@ final class InitialGuesses {
             switch (model.name()) {
                 case "counter", "counter-bounds", "counter-final" ->
                     reads.stream().findFirst().ifPresent(read -> counter(read, operations, guesses));
+                case "add-and-get", "get-and-add" -> guesses.add(leastFound(model, answered));
                 case "kv-append" -> reads.stream().findFirst().ifPresent(read -> text(read, operations, guesses));
                 case "set", "set-final" -> guesses.add(neverAdded(reads, operations));
                 case "queue", "total-queue" -> guesses.add(neverAdded(answered, operations));
@@ -109,6 +112,13 @@ final class InitialGuesses {
                 guesses.add(value - added);
             }
         }
+    }
+
+    /** The least value that a returning counter reported, if it is positive. */
+    private static @Nullable Long leastFound(Model<?> model, List<Operation> answered) {
+        ReturningCounter counter = (ReturningCounter) ConfiguredModel.of(model).base();
+        long least = answered.stream().mapToLong(counter::found).min().orElse(0);
+        return least > 0 ? least : null;
     }
 
     /** What was read, and the same without the appended texts at its end. */

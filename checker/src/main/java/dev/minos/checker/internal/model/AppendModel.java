@@ -48,7 +48,7 @@ public final class AppendModel implements BuiltInModel<String> {
             case Operation.READ -> state.equals(text(operation.result())) ? state : null;
             case Operation.WRITE -> text(operation.argument());
             case APPEND -> {
-                Responses.requireNoResult(this, operation);
+                Responses.requireNoResult(this, operation, "record that as a read, or write a model that knows it");
                 yield state + text(operation.argument());
             }
             default -> throw Responses.unknown(this, operation, "read, write and append");

@@ -1,5 +1,6 @@
 package dev.minos.checker.internal.model;
 
+import dev.minos.checker.Model;
 import dev.minos.checker.internal.CounterEngines;
 import dev.minos.checker.internal.Engines;
 import dev.minos.checker.internal.text.Phrases;
@@ -10,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A counter: {@code add} of a number counts exactly once if it is ok, once or not at all if its outcome is unknown;
- * {@code read} returns the sum. Also {@code inc} and {@code dec} by one. None of the three returns anything: whether a number
- * would be the sum before or after it, nobody could say. The result {@code {"cas": ...}} says how an add was made, and is ignored.
+ * {@code read} returns the sum. Also {@code inc} and {@code dec} by one. None of the three returns anything, unlike
+ * those of a {@link ReturningCounter}. The result {@code {"cas": ...}} says how an add was made, and is ignored.
  */
 public final class CounterModel implements BuiltInModel<Long> {
     @Override
@@ -40,20 +41,28 @@ public final class CounterModel implements BuiltInModel<Long> {
 
     @Override
     public @Nullable Long step(Long state, Operation operation) {
-        return switch (operation.f()) {
-            case "add" -> state + counted(operation, number(operation.argument(), operation));
-            case "inc" -> state + counted(operation, one(operation));
-            case "dec" -> state - counted(operation, one(operation));
-            case Operation.READ -> state == number(operation.result(), operation) ? state : null;
-            default -> throw Responses.unknown(this, operation, "read, add, inc and dec");
-        };
+        long next = state + amount(this, operation);
+        if (observes(operation)) {
+            return state == number(operation.result(), operation) ? state : null;
+        }
+        if (!namesRequest(operation)) {
+            Responses.requireNoResult(
+                    this,
+                    operation,
+                    "use --model add-and-get if that is the new value, or get-and-add if it is the previous one");
+        }
+        return next;
     }
 
-    private long counted(Operation operation, long change) {
-        if (!namesRequest(operation)) {
-            Responses.requireNoResult(this, operation);
-        }
-        return change;
+    /** By how much an operation changes a counter of this model. */
+    public static long amount(Model<?> model, Operation operation) {
+        return switch (operation.f()) {
+            case "add" -> number(operation.argument(), operation);
+            case "inc" -> one(operation);
+            case "dec" -> -one(operation);
+            case Operation.READ -> 0;
+            default -> throw Responses.unknown(model, operation, "read, add, inc and dec");
+        };
     }
 
     public static boolean namesRequest(Operation operation) {
@@ -74,7 +83,7 @@ public final class CounterModel implements BuiltInModel<Long> {
     }
 
     /** Nothing read is a counter nobody has touched. */
-    private static long number(@Nullable Object value, Operation operation) {
+    static long number(@Nullable Object value, Operation operation) {
         if (value == null && operation.f().equals(Operation.READ)) {
             return 0;
         }

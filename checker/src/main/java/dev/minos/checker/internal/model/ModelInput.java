@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.model;
 
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.Engines;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -12,16 +13,18 @@ public final class ModelInput {
     private final Model<?> model;
     private final History history;
     private final boolean isBuiltIn;
+    private final Engines engines;
 
     public ModelInput(Model<?> model, History history) {
         this.model = model;
         this.history = history;
         isBuiltIn = ConfiguredModel.of(model).isBuiltIn();
+        engines = ConfiguredModel.of(model).engines();
     }
 
     public Operation get(int op) {
         if (isBuiltIn) {
-            return history.operation(op);
+            return engines.operation(history, op);
         }
         Operation recorded = history.recorded(op);
         if (model.verbatim()) {

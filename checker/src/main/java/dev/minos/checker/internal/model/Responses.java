@@ -37,13 +37,13 @@ public final class Responses {
      * Refuses the result of an operation of which the model says that it returns nothing. One that only repeats the argument,
      * as Jepsen's do, is none, and neither is the empty text of a Go struct.
      */
-    static void requireNoResult(Model<?> model, Operation operation) {
+    static void requireNoResult(Model<?> model, Operation operation, String advice) {
         Object result = operation.result();
         if (result != null && !result.equals(operation.argument()) && !result.equals("")) {
             throw new IllegalArgumentException("the " + operation.f() + " of the model " + model.name()
                     + " returns nothing, but this one returned " + Phrases.shortened(Phrases.value(result)) + " (index "
                     + operation.index()
-                    + "); record that as a read, or write a model that knows it");
+                    + "); " + advice);
         }
     }
 

@@ -1,13 +1,12 @@
 package dev.minos.checker.internal.monitor;
 
 import dev.minos.checker.Counterexample.Kind;
+import dev.minos.checker.internal.model.CounterModel;
 import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.order.IntList;
 import dev.minos.checker.internal.text.Phrases;
-import dev.minos.history.Operation;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * Decides the histories of a counter whose adds all have the same amount, so that a read says how many took effect.
@@ -75,13 +74,7 @@ public final class CounterMonitor implements Monitor {
     }
 
     private long amountOf(int op) {
-        Operation operation = subject.operation(op);
-        return switch (operation.f()) {
-            case "inc" -> 1;
-            case "dec" -> -1;
-            case "add" -> (Long) Objects.requireNonNull(operation.argument());
-            default -> 0;
-        };
+        return CounterModel.amount(subject.model(), subject.operation(op));
     }
 
     private long valueOf(int read) {

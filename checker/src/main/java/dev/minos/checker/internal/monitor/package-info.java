@@ -1,4 +1,4 @@
-/** Near-linear engines for appends, sets, queues, mutexes and counters. Start at {@link Monitors}. Not API. */
+/** Near-linear engines for appends, sets, queues, mutexes, counters and multi-registers. Start at {@link Monitors}. Not API. */
 @NullMarked
 package dev.minos.checker.internal.monitor;
 

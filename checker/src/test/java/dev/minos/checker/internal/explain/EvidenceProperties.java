@@ -89,6 +89,8 @@ final class EvidenceProperties {
             Map.entry("queue", Language.searched("queue", QueueStatements.CLAUSES)),
             Map.entry("mutex", Language.searched("mutex", CountStatements.MUTEX)),
             Map.entry("counter", Language.searched("counter", CountStatements.COUNTER)),
+            Map.entry("add-and-get", Language.searched("add-and-get", IncrementStatements.CLAUSES)),
+            Map.entry("get-and-add", Language.searched("get-and-add", IncrementStatements.CLAUSES)),
             Map.entry("multi-register", Language.searched("multi-register", TransactionStatements.CLAUSES)),
             Map.entry("counter-bounds", new Language("counter", CountStatements.BOUNDS, CountStatements.BOUNDS_ROLES)),
             Map.entry("set-final", new Language("set", SetStatements.FINAL_CLAUSES, SetStatements.FINAL_ROLES))));
@@ -295,6 +297,13 @@ final class EvidenceProperties {
             switch (definition.model().name()) {
                 case "counter-bounds" -> assertTrue(CountStatements.violatesBounds(claim), "within bounds alone");
                 case "set-final" -> assertTrue(SetStatements.violatesFinal(claim), "valid alone");
+                case "add-and-get", "get-and-add" -> {
+                    if (engine.equals("monitor")) {
+                        assertTrue(IncrementStatements.violatesAlone(claim), "linearizable alone");
+                    } else {
+                        assertViolatedAlone(claim, engine);
+                    }
+                }
                 default -> assertViolatedAlone(claim, engine);
             }
         } catch (AssertionError wrong) {

@@ -64,7 +64,7 @@ public final class NearMisses {
         return Models.beginningWith(
                 switch (name) {
                     case "kv-append" -> text;
-                    case "counter", "one-way-counter" -> (Object) count;
+                    case "counter", "one-way-counter", "add-and-get", "get-and-add" -> (Object) count;
                     case "kv", "mostly-cas", "multi-register" -> {
                         registers[0] = 1L;
                         registers[1] = 1L;
@@ -115,6 +115,7 @@ public final class NearMisses {
             case "multi-register" -> transaction();
             case "set" -> set(dice);
             case "queue" -> queue(dice);
+            case "add-and-get", "get-and-add" -> increment(dice);
             case "mutex" ->
                 dice == 0
                         ? new Call("acquire", null, false)
@@ -130,6 +131,18 @@ public final class NearMisses {
                         : new Call("add", amount, null);
             }
         };
+    }
+
+    /** The counter rises, falls or does both. Some updates are lost, and some count twice. */
+    private Call increment(int dice) {
+        if (dice < 5) {
+            return new Call("read", null, count == 0 ? null : (Object) count);
+        }
+        long sign = alphabet == 2 || (alphabet == 3 && random.nextBoolean()) ? -1 : 1;
+        long amount = sign * (dice < 10 || repeats ? 1 : random.nextInt(5));
+        long result = name.equals("add-and-get") ? count + amount : count;
+        count += amount * (dice == 19 ? random.nextInt(3) : 1);
+        return dice < 10 ? new Call(sign > 0 ? "inc" : "dec", null, result) : new Call("add", amount, result);
     }
 
     /** A refused cas returns false, or a list of the value that it saw. */

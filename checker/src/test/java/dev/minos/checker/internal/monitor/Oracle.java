@@ -122,7 +122,8 @@ final class Oracle {
             }
         } else {
             assertTrue(
-                    List.of("kv-append", "queue", "counter", "multi-register").contains(model.name()),
+                    List.of("kv-append", "queue", "counter", "add-and-get", "get-and-add", "multi-register")
+                            .contains(model.name()),
                     () -> "undecided: " + what.get());
         }
     }
