@@ -2,8 +2,8 @@ package dev.minos.checker;
 
 import dev.minos.checker.internal.Engines;
 import dev.minos.checker.internal.dispatch.CheckRun;
+import dev.minos.checker.internal.dispatch.ClientOrderCheck;
 import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
-import dev.minos.checker.internal.dispatch.ModelCheck;
 import dev.minos.checker.internal.doubt.Doubts;
 import dev.minos.checker.internal.doubt.Doubts.Guarantee;
 import dev.minos.checker.internal.model.ConfiguredModel;
@@ -73,9 +73,8 @@ public final class Linearizability {
         }
 
         @Override
-        public boolean keepsClientOrder(History history, CheckOptions options, Verdict pass, boolean isBrief) {
-            return !Models.invariant(options.model())
-                    && ModelCheck.keepsClientOrder(history, options, pass.keys(), isBrief ? Effort.LITTLE : Effort.ALL);
+        public CheckResult withClientOrders(History history, CheckOptions options, Verdict pass, boolean isBrief) {
+            return ClientOrderCheck.check(history, options, pass, isBrief ? Effort.LITTLE : Effort.ALL);
         }
     }
 

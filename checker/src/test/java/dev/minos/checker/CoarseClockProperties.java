@@ -146,15 +146,14 @@ class CoarseClockProperties {
                 String.join("\n", run.rows()));
     }
 
-    /** A violation that needs the orders of two clients is unknown. */
     @Property(tries = 150, seed = "137", shrinking = ShrinkingMode.OFF)
     void shortQueuesAndSetsPassExactlyIfBruteForceFindsAnOrder(@ForAll long seed, @ForAll boolean isSet)
             throws IOException {
         Random random = new Random(seed);
         Run run = Run.of(isSet ? Store.SET : Store.QUEUE, random, 3, 3, 2 * random.nextDouble());
         assertEquals(
-                run.hasOrder(run.calls(), List.of(), Call::precedes),
-                run.check(IsolationLevel.STRICT_SERIALIZABLE) == Validity.VALID,
+                run.hasOrder(run.calls(), List.of(), Call::precedes) ? Validity.VALID : Validity.INVALID,
+                run.check(IsolationLevel.STRICT_SERIALIZABLE),
                 String.join("\n", run.rows()));
     }
 }

@@ -98,7 +98,7 @@ final class DoubtsTest {
             kv       | pid,f,value,start,end;1,get,a,4,5;1,put,b,3,4;1,put,a,1,2;                        | invalid
             kv       | pid,f,value,start,end;1,put,a,1,2;1,put,b,3,4;2,get,a,4,5;                        | valid
             kv       | pid,f,value,start,end;1,put,a,1,2;1,put,b,3,4;1,get,a,4,5;1,get,a,3,6;            | valid
-            kv       | pid,f,value,start,end;1,put,a,1,2;1,get,b,2,3;2,put,b,1,2;2,get,a,2,3;            | equal-times
+            kv       | pid,f,value,start,end;1,put,a,1,2;1,get,b,2,3;2,put,b,1,2;2,get,a,2,3;            | invalid
             kv       | pid,f,value,start,end;1,put,a,1,2;1,get,b,2,3;2,put,b,1,2;2,get,b,2,3;            | valid
             kv       | pid,f,value,start,end;1,get,b,2,2;1,put,a,2,2;2,put,b,2,2;2,get,a,2,2;            | valid
             kv       | f,start,end,value;put,1,2,ab;get,3,4,a                                            | torn-line

@@ -4,6 +4,8 @@ import dev.minos.checker.Model;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.generic.AppendSearch;
 import dev.minos.checker.internal.generic.ModelHistory;
+import dev.minos.checker.internal.generic.ModelSearch;
+import dev.minos.checker.internal.generic.PrefixModel;
 import dev.minos.checker.internal.model.AppendModel;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.monitor.AppendMonitor;
@@ -70,6 +72,8 @@ public final class AppendEngines extends Engines {
 
     @Override
     public <S> Finding search(ConfiguredModel<S> model, S initial, ModelHistory history, SearchBudget budget) {
-        return new AppendSearch(history, model::ignores, budget).decide((String) initial);
+        return history.predecessors == null
+                ? new AppendSearch(history, model::ignores, budget).decide((String) initial)
+                : ModelSearch.depthFirst(new PrefixModel(model, (String) initial, history), history, budget, null);
     }
 }

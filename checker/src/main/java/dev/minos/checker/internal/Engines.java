@@ -114,6 +114,16 @@ public class Engines {
         return null;
     }
 
+    /** True if the monitor tries to keep {@link ModelHistory#predecessors}. Only its YES then counts. */
+    public boolean monitorsClientOrder() {
+        return false;
+    }
+
+    /** The model whose steps define the check with these options. */
+    public Model<?> specification(CheckOptions options) {
+        return options.model();
+    }
+
     /** The inverse of {@link Model#state}. */
     public Object value(Object state) {
         return state;

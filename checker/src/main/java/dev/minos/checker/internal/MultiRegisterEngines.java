@@ -58,6 +58,11 @@ public final class MultiRegisterEngines extends Engines {
     }
 
     @Override
+    public boolean monitorsClientOrder() {
+        return true;
+    }
+
+    @Override
     public Predicate<Operation> replay(ConfiguredModel<?> model, Object initial) {
         Map<Object, @Nullable Object> values = new HashMap<>();
         return operation -> registers.apply(values, operation);

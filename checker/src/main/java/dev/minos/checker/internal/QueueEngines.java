@@ -34,6 +34,11 @@ public final class QueueEngines extends Engines {
     }
 
     @Override
+    public boolean monitorsClientOrder() {
+        return true;
+    }
+
+    @Override
     public List<?> value(Object state) {
         return ((QueueModel.State) state).elements();
     }

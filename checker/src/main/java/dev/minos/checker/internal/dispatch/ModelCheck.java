@@ -1,12 +1,12 @@
 package dev.minos.checker.internal.dispatch;
 
-import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Counterexample;
+import dev.minos.checker.Doubt;
 import dev.minos.checker.Engine;
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
+import dev.minos.checker.Limit;
 import dev.minos.checker.Model;
-import dev.minos.checker.Models;
 import dev.minos.checker.internal.Engines;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
@@ -21,7 +21,6 @@ import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.internal.monitor.Monitors;
 import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.normal.Finding.Answer;
-import dev.minos.checker.internal.order.BlockOrder;
 import dev.minos.history.Event;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -36,12 +35,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Decides the keys of a history of a model given by steps. One thread. */
-public record ModelCheck<S>(History history, Partition partition, Model<S> model, ModelInput input, Engine engine)
+/**
+ * Decides the keys of a history of a model given by steps. One thread.
+ *
+ * @param ties the order of the clients among equal times, which the search keeps; null if it need not
+ */
+public record ModelCheck<S>(
+        History history,
+        Partition partition,
+        Model<S> model,
+        ModelInput input,
+        Engine engine,
+        @Nullable EqualTimes ties)
         implements PartCheck.Decider {
     private static final String ENGINE = "search";
     private static final String MONITOR = "monitor";
@@ -67,55 +76,54 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
                     "the model " + model.name() + " is one object, but the operations of this history have "
                             + partition.size() + " different keys");
         }
+        EqualTimes ties = run.options().ignoredDoubts().contains(Doubt.Kind.EQUAL_TIMES) ? null : history.equalTimes();
         return PartCheck.run(
                 history,
                 partition,
                 run,
                 () -> new ModelCheck<>(
-                        history, partition, model, input, run.options().engine()));
+                        history, partition, model, input, run.options().engine(), ties));
     }
 
-    private static Partition partition(Model<?> model, History history) {
+    static Partition partition(Model<?> model, History history) {
         return ConfiguredModel.of(model).isBuiltIn() || model.perKey() ? history.byKey() : history.asOneObject();
     }
 
     /**
-     * Whether each key has a linearization that also keeps the order of every client among its equal times.
+     * Decides a key that is linearizable without the order of the clients again with it.
      *
-     * @param passed the results without that order. Only the indeterminate operations that they use are tried.
-     * @param effort how long to search
+     * @param isUsed accepts the invocations of the indeterminate operations that the first linearization has
      */
-    public static boolean keepsClientOrder(
-            History history, CheckOptions options, List<KeyResult> passed, Effort effort) {
-        Model<?> model = options.model();
-        Partition partition = partition(model, history);
-        ModelCheck<?> check =
-                new ModelCheck<>(history, partition, model, new ModelInput(model, history), Engine.SEARCH);
-        PartCheck.Decider decider = (part, budget, round) ->
-                check.withClientOrder(part, passed.get(part), budget, effort == Effort.LITTLE ? effort : round);
-        return PartCheck.run(history, partition, new CheckRun(options, System.nanoTime(), keys -> {}), () -> decider)
-                .stream()
-                .allMatch(key -> key.decision() == Decision.LINEARIZABLE);
-    }
-
-    private KeyResult withClientOrder(int part, KeyResult passed, SearchBudget budget, Effort effort) {
-        EqualTimes ties = Objects.requireNonNull(history.equalTimes());
-        List<Integer> witness = passed.witness().operations();
-        if (Models.register(model) && BlockOrder.exists(history, ties, witness)) {
-            return passed;
+    KeyResult keepingClientOrder(int part, IntPredicate isUsed, SearchBudget budget, Effort effort) {
+        Stopwatch clock = new Stopwatch(System::nanoTime);
+        List<Operation> all = operations(part, budget);
+        List<Operation> likely = all.stream()
+                .filter(op -> op.outcome() != Outcome.INFO || isUsed.test(op.invoked()))
+                .toList();
+        Key whole = new Key(part, all, budget, clock);
+        Key smaller = likely.size() == all.size() ? null : new Key(part, likely, budget, clock);
+        // Unused indeterminate operations mostly multiply the search, but one may be needed. So the two keys take
+        // turns.
+        for (long steps = whole.steps(Effort.LITTLE); smaller != null; steps *= 4) {
+            try {
+                KeyResult found = smaller.linearization(steps);
+                if (found != null) {
+                    return found;
+                }
+                smaller = null;
+            } catch (SearchBudget.Exceeded spent) {
+                budget.look();
+                smaller = spent.finding().limit() == Limit.STEPS ? smaller : null;
+            }
+            try {
+                return whole.withClientOrder(steps);
+            } catch (SearchBudget.Exceeded spent) {
+                if (effort == Effort.LITTLE || spent.finding().limit() != Limit.STEPS) {
+                    throw spent;
+                }
+            }
         }
-        Set<Integer> used = witness.stream().map(history::invoked).collect(Collectors.toSet());
-        List<Operation> operations = operations(part, budget);
-        operations.removeIf(op -> op.outcome() == Outcome.INFO && !used.contains(op.invoked()));
-        Key key = new Key(part, operations, budget, new Stopwatch(System::nanoTime));
-        int[][] predecessors = ties.predecessors(
-                key.whole.operations.stream().mapToInt(Operation::invoked).toArray(),
-                key.whole.operations.stream().mapToInt(Operation::completed).toArray());
-        predecessors =
-                engines().precedence(key.whole, key.ofKey.initial(), predecessors, budget.withSteps(Long.MAX_VALUE));
-        return ModelSearch.finds(key.ofKey, key.whole, predecessors, key.searchBudget(effort))
-                ? passed
-                : key.result(ENGINE, Decision.VIOLATED, Finding.no(""), null);
+        return whole.withClientOrder(whole.steps(effort));
     }
 
     static void refuseUnnumberedClients(History history) {
@@ -185,6 +193,7 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
         private final ModelHistory whole;
         private final SearchBudget budget;
         private final Stopwatch clock;
+        private @Nullable ModelHistory ordered;
 
         Key(int part, List<Operation> recorded, SearchBudget budget, Stopwatch clock) {
             this(part, recorded, ModelHistory.of(model, engines().prepare(recorded, initial(part))), budget, clock);
@@ -199,17 +208,54 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
             this.clock = clock;
         }
 
-        /** Null if the model has no monitor, or its monitor does not decide this key. */
-        @Nullable
-        KeyResult monitor(Effort effort) {
-            Monitors monitors = Monitors.of(
+        /** The operations with the order of the clients, if that is to be kept. */
+        private ModelHistory ordered() {
+            if (ordered == null) {
+                ordered = ties == null ? whole : whole.keeping(ties);
+            }
+            return ordered;
+        }
+
+        private @Nullable Monitors monitors(ModelHistory operations, long steps, Effort effort) {
+            return Monitors.of(
                     model,
                     ofKey.initial(),
-                    whole,
-                    budget.withSteps(Long.MAX_VALUE),
+                    operations,
+                    budget.withSteps(steps),
                     (register, own) -> new KeyDecider(register, own)
                             .decide(Engine.AUTO, effort)
                             .finding());
+        }
+
+        /** The pass that the monitor finds with the order of the clients; null if it finds none, or cannot keep that order. */
+        private @Nullable KeyResult monitorWithClientOrder(long steps) {
+            Monitors monitors = engines().monitorsClientOrder() ? monitors(ordered(), steps, Effort.ALL) : null;
+            Finding finding = monitors == null ? Finding.unknown("") : monitors.decide();
+            return monitors != null && finding.is(Answer.YES) && monitors.holds(finding.order())
+                    ? result(MONITOR, Decision.LINEARIZABLE, finding, null)
+                    : null;
+        }
+
+        KeyResult withClientOrder(long steps) {
+            KeyResult monitored = monitorWithClientOrder(steps);
+            return monitored != null ? monitored : searchWithClientOrder(steps);
+        }
+
+        /** Null if there is none. */
+        @Nullable
+        KeyResult linearization(long steps) {
+            KeyResult monitored = monitorWithClientOrder(steps);
+            if (monitored != null) {
+                return monitored;
+            }
+            Finding finding = ModelSearch.decide(ofKey, ordered(), budget.withSteps(steps));
+            return finding.is(Answer.YES) ? searched(ordered(), finding) : null;
+        }
+
+        /** Null if the model has no monitor, or its monitor does not decide this key. */
+        @Nullable
+        KeyResult monitor(Effort effort) {
+            Monitors monitors = monitors(whole, Long.MAX_VALUE, effort);
             Finding finding = monitors == null ? Finding.unknown("") : monitors.decide();
             if (monitors == null || finding.is(Answer.UNKNOWN)) {
                 return null;
@@ -274,17 +320,37 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
             }
         }
 
+        /** The order of the clients mostly narrows the search. Where it does not, {@link ClientOrderCheck} sees to it later. */
         KeyResult search(Effort effort) {
-            Finding finding = ModelSearch.decide(ofKey, whole, searchBudget(effort));
+            if (ordered().predecessors != null) {
+                try {
+                    return searchWithClientOrder(steps(Effort.LITTLE));
+                } catch (SearchBudget.Exceeded spent) {
+                    budget.look();
+                }
+            }
+            return searched(whole, ModelSearch.decide(ofKey, whole, budget.withSteps(steps(effort))));
+        }
+
+        private KeyResult searchWithClientOrder(long steps) {
+            return searched(ordered(), ModelSearch.decide(ofKey, ordered(), budget.withSteps(steps)));
+        }
+
+        private KeyResult searched(ModelHistory operations, Finding finding) {
             if (finding.is(Answer.YES)) {
-                return linearizable(ENGINE, finding, new ModelProof<>(ofKey, whole, budget).holds(finding.order()));
+                return linearizable(
+                        ENGINE, finding, new ModelProof<>(ofKey, operations, budget).holds(finding.order()));
             }
             return violated(ENGINE, finding, explained(minimized(finding.blame(), startMinimizing())));
         }
 
         private ModelCounterexample<S> minimized(int[] blame, SearchBudget minimizing) {
             ModelHistory shown = ModelHistory.of(model, engines().prepareForMinimizing(recorded, ofKey.initial()));
-            return ModelCounterexample.of(ofKey, shown, shown.size() == whole.size() ? blame : new int[0], minimizing);
+            return ModelCounterexample.of(
+                    ofKey,
+                    ties == null ? shown : shown.keeping(ties),
+                    shown.size() == whole.size() ? blame : new int[0],
+                    minimizing);
         }
 
         /** Null if brute force finds a linearization of it. */
@@ -293,15 +359,15 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
             return contradicted ? null : smallest.explained(recorded, namesInitial(part));
         }
 
-        /** A budget of its own, so that the memory of the search is free again for the counterexample. */
-        private SearchBudget searchBudget(Effort effort) {
-            return budget.withSteps(effort == Effort.ALL ? Long.MAX_VALUE : STEPS + 20L * whole.size());
+        /** A search gets a budget of its own, so that its memory is free again for the counterexample. */
+        long steps(Effort effort) {
+            return effort == Effort.ALL ? Long.MAX_VALUE : STEPS + 20L * whole.size();
         }
 
         /** The monitor's result, unless a short search contradicts it. */
         KeyResult compared(KeyResult monitored) {
             try {
-                Finding searched = ModelSearch.decide(ofKey, whole, searchBudget(Effort.LITTLE));
+                Finding searched = ModelSearch.decide(ofKey, whole, budget.withSteps(steps(Effort.LITTLE)));
                 String both = MONITOR + "+" + ENGINE;
                 if (monitored.decision() == (searched.is(Answer.YES) ? Decision.VIOLATED : Decision.LINEARIZABLE)) {
                     return bug(both, "the engines disagree (" + both + ")");

@@ -3,7 +3,6 @@ package dev.minos.checker.internal.doubt;
 import dev.minos.checker.CheckResult;
 import dev.minos.checker.Doubt;
 import dev.minos.checker.KeyResult;
-import dev.minos.checker.Models;
 import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
 import dev.minos.checker.internal.model.ConfiguredModel;
@@ -17,7 +16,8 @@ import java.util.stream.IntStream;
 
 /**
  * Decides a pass again if the history lacks the order of some clients among equal times; {@link EqualTimes} explains why
- * it may. The pass stands if it holds with the order of all clients. The order of any one client can prove a violation.
+ * it may. The engines of linearizability get the order of all clients as a constraint. The order of any one client fits into
+ * the history itself, so every check can prove a violation by it, with its usual explanation.
  */
 final class ClientOrders {
     private ClientOrders() {}
@@ -34,20 +34,18 @@ final class ClientOrders {
         }
         ConfiguredModel<?> model = question.model();
         boolean perKey = model != null && model.perKey();
-        // An invented order between the clients is quick to check for any model. A search needs none.
-        boolean hasBlocks =
-                question.guarantee == Doubts.Guarantee.LINEARIZABILITY && Models.register(question.options.model());
-        if ((!hasBlocks
-                        && question.check(history.withOrderOf(EqualTimes.EVERY_CLIENT, perKey))
-                                        .validity()
-                                == Validity.VALID)
-                || question.keepsClientOrder(true)) {
+        // The weaker checks compare two operations at a time, so the order of one client at a time is enough for them.
+        boolean isProved = question.guarantee != Doubts.Guarantee.LINEARIZABILITY;
+        CheckResult constrained = isProved ? null : question.withClientOrders(true);
+        if (constrained != null && constrained.validity() == Validity.VALID) {
+            return constrained;
+        }
+        // A pass with an invented order between the clients is certain too.
+        if (question.check(history.withOrderOf(EqualTimes.EVERY_CLIENT, perKey)).validity() == Validity.VALID) {
             return question.result;
         }
         List<Integer> clients = new ArrayList<>(List.of(EqualTimes.ANY_CLIENT));
         clients.addAll(ties.dropped());
-        // The weaker checks compare two operations at a time, so the order of one client at a time is enough for them.
-        boolean isProved = question.guarantee == Doubts.Guarantee.WEAKER || question.guarantee == Doubts.Guarantee.BANK;
         for (int client : clients) {
             History ordered = history.withOrderOf(client, perKey);
             Validity validity = question.check(ordered).validity();
@@ -58,8 +56,11 @@ final class ClientOrders {
                 break;
             }
         }
-        if (isProved || question.keepsClientOrder(false)) {
-            return question.result;
+        if (constrained != null && constrained.validity() == Validity.UNKNOWN) {
+            constrained = question.withClientOrders(false);
+        }
+        if (isProved || (constrained != null && constrained.validity() != Validity.UNKNOWN)) {
+            return constrained == null ? question.result : constrained;
         }
         String cause = question.brief().timeout().toMillis() > 1
                 ? "no order was found that keeps the order of them all; record finer times"

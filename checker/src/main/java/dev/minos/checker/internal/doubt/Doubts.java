@@ -40,9 +40,9 @@ public final class Doubts {
     public interface Check {
         CheckResult apply(History history, CheckOptions options);
 
-        /** Whether a search, of a bounded number of steps if it is brief, finds that a pass keeps the order of every client. */
-        default boolean keepsClientOrder(History history, CheckOptions options, Verdict pass, boolean isBrief) {
-            return false;
+        /** Decides a pass of linearizability again with the order of every client, in a bounded number of steps if it is brief. */
+        default CheckResult withClientOrders(History history, CheckOptions options, Verdict pass, boolean isBrief) {
+            throw new UnsupportedOperationException();
         }
     }
 

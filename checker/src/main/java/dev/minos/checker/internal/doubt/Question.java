@@ -5,13 +5,13 @@ import dev.minos.checker.CheckResult;
 import dev.minos.checker.Engine;
 import dev.minos.checker.Model;
 import dev.minos.checker.Validity;
-import dev.minos.checker.Verdict;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -102,9 +102,8 @@ final class Question {
         return new Question(other, options, guarantee, check, check(other), checking);
     }
 
-    boolean keepsClientOrder(boolean isBrief) {
-        Verdict pass = result.verdict();
-        return pass != null && check.keepsClientOrder(history, brief(), pass, isBrief);
+    CheckResult withClientOrders(boolean isBrief) {
+        return check.withClientOrders(history, brief(), Objects.requireNonNull(result.verdict()), isBrief);
     }
 
     /** The result with the user's own limits, for a result that is shown. */

@@ -205,6 +205,7 @@ public record ModelCounterexample<S>(
         String begins = start != null ? state + " (the state after the earlier operations)" : namesInitial ? state : "";
         String these = size == 1 ? "Nothing" : "No order of these " + size + " operations";
         return these + " on a " + model.name() + begins + " explains " + named(culprit) + beside(culprit, certain)
+                + (minimal.history().predecessors == null ? "" : " (each client keeps its own order among equal times)")
                 + (minimal.complete() ? "" : Explanation.UNFINISHED);
     }
 

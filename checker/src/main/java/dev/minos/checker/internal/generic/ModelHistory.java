@@ -6,11 +6,13 @@ import dev.minos.checker.internal.order.EventRanks;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.history.internal.column.EqualTimes;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One object's operations for a model given by steps: as in {@link KeyHistory}, moments are ranks, and an operation
@@ -32,13 +34,40 @@ public final class ModelHistory {
     /** The position of each invocation in the history. */
     public final int[] invoked;
 
+    /**
+     * For each operation, the required ones that its client completed at the time at which it invoked this one. Null if
+     * the positions already imply all of these, or if the order of the clients is not to be kept.
+     */
+    public final int @Nullable [][] predecessors;
+
+    private final @Nullable EqualTimes ties;
+
     /** Takes over the positions of the completions. */
-    private ModelHistory(List<Operation> operations, int[] invoked, int[] completed) {
+    private ModelHistory(List<Operation> operations, int[] invoked, int[] completed, @Nullable EqualTimes ties) {
+        this.ties = ties;
+        this.predecessors =
+                ties == null ? null : overlapping(ties.predecessors(invoked, completed), invoked, completed);
         this.operations = operations;
         this.invoked = invoked;
         this.begun = invoked.clone();
         this.completed = completed;
         this.events = EventRanks.rank(begun, completed);
+    }
+
+    private static int @Nullable [][] overlapping(int[][] predecessors, int[] invoked, int[] completed) {
+        for (int op = 0; op < invoked.length; op++) {
+            for (int before : predecessors[op]) {
+                if (completed[before] > invoked[op]) {
+                    return predecessors;
+                }
+            }
+        }
+        return null;
+    }
+
+    /** The same operations, of which each client's also keep their order among equal times. So do all parts of the result. */
+    public ModelHistory keeping(EqualTimes order) {
+        return rank(new ArrayList<>(operations), order);
     }
 
     public int size() {
@@ -57,7 +86,7 @@ public final class ModelHistory {
                 telling.add(operation);
             }
         }
-        return rank(telling);
+        return rank(telling, null);
     }
 
     /** These ascending rows of a history. Each use of an operation decodes it again, so that none takes memory. */
@@ -76,7 +105,8 @@ public final class ModelHistory {
         return new ModelHistory(
                 operations,
                 Arrays.stream(rows).map(history::invoked).toArray(),
-                Arrays.stream(rows).map(history::completed).toArray());
+                Arrays.stream(rows).map(history::completed).toArray(),
+                null);
     }
 
     public static boolean tells(Model<?> model, Operation operation) {
@@ -102,7 +132,7 @@ public final class ModelHistory {
     }
 
     /** Takes over the list. */
-    private static ModelHistory rank(List<Operation> operations) {
+    private static ModelHistory rank(List<Operation> operations, @Nullable EqualTimes ties) {
         operations.sort((a, b) -> Integer.compare(a.invoked(), b.invoked()));
         int[] begun = new int[operations.size()];
         int[] completed = new int[operations.size()];
@@ -111,7 +141,7 @@ public final class ModelHistory {
             begun[op] = operation.invoked();
             completed[op] = operation.outcome() == Outcome.INFO ? NEVER : operation.completed();
         }
-        return new ModelHistory(List.copyOf(operations), begun, completed);
+        return new ModelHistory(List.copyOf(operations), begun, completed, ties);
     }
 
     /** The same without the observation {@code op}; or with the mutator {@code op} of unknown outcome. */
@@ -121,7 +151,7 @@ public final class ModelHistory {
             fewer.set(op, unknown(operations.get(op)));
         }
         fewer.removeIf(operation -> operation.outcome() == Outcome.INFO && model.observes(operation));
-        return rank(fewer);
+        return rank(fewer, ties);
     }
 
     /** What is known at {@code moment}: later operations are gone, open ones have an unknown outcome. */
@@ -133,11 +163,11 @@ public final class ModelHistory {
             }
         }
         fewer.removeIf(operation -> operation.outcome() == Outcome.INFO && model.observes(operation));
-        return rank(fewer);
+        return rank(fewer, ties);
     }
 
     /** Without the operations that are {@code gone}, and with those that are {@code doubtful} relaxed. */
-    ModelHistory without(Model<?> model, IntPredicate gone, IntPredicate doubtful) {
+    public ModelHistory without(Model<?> model, IntPredicate gone, IntPredicate doubtful) {
         List<Operation> fewer = new ArrayList<>();
         for (int op = 0; op < size(); op++) {
             boolean relaxed = doubtful.test(op);
@@ -145,7 +175,7 @@ public final class ModelHistory {
                 fewer.add(relaxed ? unknown(operations.get(op)) : operations.get(op));
             }
         }
-        return rank(fewer);
+        return rank(fewer, ties);
     }
 
     private static Operation unknown(Operation o) {

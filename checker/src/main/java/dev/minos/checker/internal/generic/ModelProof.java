@@ -2,9 +2,11 @@ package dev.minos.checker.internal.generic;
 
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.budget.SearchBudget;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntPredicate;
 
 /**
  * The two definitions for models given by steps, with nothing clever in them: whether an order is a linearization, and
@@ -50,7 +52,7 @@ public final class ModelProof<S> {
         SearchBudget time = budget.withSteps(Long.MAX_VALUE);
         for (int op : order) {
             time.step();
-            if (used[op] || h.completed[op] < latestInvocation) {
+            if (used[op] || h.completed[op] < latestInvocation || !follows(op, before -> used[before])) {
                 return false;
             }
             used[op] = true;
@@ -109,6 +111,10 @@ public final class ModelProof<S> {
                 return false;
             }
         }
-        return true;
+        return follows(op, before -> (done >>> before & 1) != 0);
+    }
+
+    private boolean follows(int op, IntPredicate isDone) {
+        return h.predecessors == null || Arrays.stream(h.predecessors[op]).allMatch(isDone);
     }
 }

@@ -4,8 +4,8 @@ import dev.minos.checker.Model;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.normal.Finding;
-import dev.minos.checker.internal.search.Configurations;
 import dev.minos.checker.internal.search.IndeterminateCounts;
+import dev.minos.checker.internal.search.Visited;
 import dev.minos.checker.internal.text.Phrases;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,7 +26,7 @@ public final class ModelSearch<S> {
     private final Transitions<S> steps;
     private final SearchBudget budget;
     private final IndeterminateCounts usage;
-    private final Configurations visited;
+    private final Visited visited;
     private final @Nullable CounterCeiling ceiling;
     /** Per operation, those that must take effect before it although they overlap it; null if there are none. */
     private final int @Nullable [][] predecessors;
@@ -66,7 +66,7 @@ public final class ModelSearch<S> {
         this.slot = slots();
         this.classes = classes(new EquivalentOps(model, history));
         this.record = new long[BASE + (open.length + 63) / 64];
-        this.visited = new Configurations(record.length, budget);
+        this.visited = new Visited(record.length, usage, budget);
     }
 
     /**
@@ -83,18 +83,14 @@ public final class ModelSearch<S> {
     /** Decides by this search, whichever one the model names. Only a counter can have a ceiling. */
     public static <S> Finding depthFirst(
             Model<S> model, ModelHistory history, SearchBudget budget, @Nullable CounterCeiling ceiling) {
-        ModelSearch<S> search = new ModelSearch<>(model, history, budget, ceiling, null);
+        int[][] predecessors = history.predecessors == null
+                ? null
+                : ResumedModel.original(model)
+                        .engines()
+                        .precedence(history, model.initial(), history.predecessors, budget.withSteps(Long.MAX_VALUE));
+        ModelSearch<S> search = new ModelSearch<>(model, history, budget, ceiling, predecessors);
         int[] order = search.search();
         return order == null ? Finding.no(Phrases.NO_ORDER, search.blame()) : Finding.yes(order);
-    }
-
-    /**
-     * Whether a linearization was found in which each operation comes after its predecessors, which must be required ones.
-     *
-     * @throws SearchBudget.Exceeded when it gave up
-     */
-    public static <S> boolean finds(Model<S> model, ModelHistory history, int[][] predecessors, SearchBudget budget) {
-        return new ModelSearch<>(model, history, budget, null, predecessors).search() != null;
     }
 
     private boolean isReady(int op, int moment) {
@@ -133,17 +129,25 @@ public final class ModelSearch<S> {
         List<List<Integer>> ordered = new ArrayList<>();
         for (int op = 0; op < h.size(); op++) {
             if (!h.required(op)) {
-                byDeed.computeIfAbsent(alike.deed(op), deed -> {
-                            List<Integer> members = new ArrayList<>();
-                            ordered.add(members);
-                            return members;
-                        })
-                        .add(op);
+                Object deed = alike.deed(op);
+                List<Integer> members = byDeed.get(deed);
+                if (members == null || mayOvertake(op, members.get(members.size() - 1))) {
+                    members = new ArrayList<>();
+                    ordered.add(members);
+                    byDeed.put(deed, members);
+                }
+                members.add(op);
             }
         }
         return ordered.stream()
                 .map(members -> members.stream().mapToInt(op -> op).toArray())
                 .toArray(int[][]::new);
+    }
+
+    /** The members of a class are used in order, so none may be ready while an earlier one waits for a predecessor. */
+    private boolean mayOvertake(int op, int earlier) {
+        return predecessors != null
+                && Arrays.stream(predecessors[earlier]).anyMatch(before -> h.completed[before] > h.begun[op]);
     }
 
     private int @Nullable [] search() {

@@ -2,6 +2,7 @@ package dev.minos.checker.internal.model;
 
 import dev.minos.checker.internal.Engines;
 import dev.minos.checker.internal.RegisterEngines;
+import dev.minos.checker.internal.normal.FailedCas;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import java.util.Objects;
@@ -19,8 +20,15 @@ public final class RegisterModel implements BuiltInModel<RegisterModel.Content> 
 
     private final String name;
 
+    private final FailedCas failedCas;
+
     public RegisterModel(String name) {
+        this(name, FailedCas.MISMATCH);
+    }
+
+    public RegisterModel(String name, FailedCas failedCas) {
         this.name = name;
+        this.failedCas = failedCas;
     }
 
     @Override
@@ -73,6 +81,10 @@ public final class RegisterModel implements BuiltInModel<RegisterModel.Content> 
 
     @Override
     public boolean constrains(Operation failed) {
-        return failed.refused();
+        return switch (failedCas) {
+            case MISMATCH -> failed.refused();
+            case OBSERVE -> failed.f().equals(Operation.CAS);
+            case IGNORE -> false;
+        };
     }
 }

@@ -14,6 +14,7 @@ import dev.minos.checker.txn.internal.graph.Cycle;
 import dev.minos.checker.txn.internal.graph.CycleSearch;
 import dev.minos.checker.txn.internal.graph.Dependency;
 import dev.minos.checker.txn.internal.graph.DependencyGraph;
+import dev.minos.checker.txn.internal.graph.Kind;
 import dev.minos.checker.txn.internal.graph.Shape;
 import dev.minos.checker.txn.internal.observe.Observations;
 import dev.minos.checker.txn.internal.search.Effort;
@@ -80,7 +81,7 @@ public final class MultiRegisterMonitor implements Monitor {
                 return blame(found.anomaly().operations().stream().mapToInt(index -> subject.history().events[index]));
             }
         }
-        DependencyGraph graph = new DependencyGraph(seen);
+        DependencyGraph graph = new DependencyGraph(seen, clientOrder());
         if (graph.hasCycle(criterion)) {
             return blame(Stream.of(Shape.ANY_WITH_RW, Shape.ANY_WITHOUT_RW)
                     .flatMap(shape -> Stream.ofNullable(new CycleSearch(graph, criterion, shape).any()))
@@ -98,6 +99,17 @@ public final class MultiRegisterMonitor implements Monitor {
         } catch (Effort.Exhausted spent) {
             return ambiguous();
         }
+    }
+
+    private List<Dependency> clientOrder() {
+        int[][] predecessors = subject.history().predecessors;
+        List<Dependency> edges = new ArrayList<>();
+        for (int op = 0; predecessors != null && op < predecessors.length; op++) {
+            for (int before : predecessors[op]) {
+                edges.add(new Dependency(Kind.REALTIME, before, op));
+            }
+        }
+        return edges;
     }
 
     private static Finding ambiguous() {

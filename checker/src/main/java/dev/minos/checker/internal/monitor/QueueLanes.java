@@ -2,7 +2,10 @@ package dev.minos.checker.internal.monitor;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,25 +22,31 @@ final class QueueLanes {
 
     private final List<List<Move>> lanes = new ArrayList<>();
 
+    /** With ties, the lane of each operation and the position of its last move. */
+    private final Map<Integer, int[]> places = new HashMap<>();
+
     /** The moves are in the order of invocation, and those of a drain in its own order. */
-    QueueLanes(List<Move> moves) {
+    QueueLanes(List<Move> moves, @Nullable QueueTies ties) {
         for (Move move : moves) {
-            laneFor(move).add(move);
+            int lane = laneFor(move, ties);
+            if (ties != null) {
+                places.put(move.op, new int[] {lane, lanes.get(lane).size()});
+            }
+            lanes.get(lane).add(move);
         }
     }
 
-    private List<Move> laneFor(Move move) {
-        List<Move> free = null;
-        for (List<Move> lane : lanes) {
-            Move last = lane.get(lane.size() - 1);
-            if (move.isOfDrain && last.op == move.op) {
+    private int laneFor(Move move, @Nullable QueueTies ties) {
+        int free = lanes.size();
+        for (int lane = 0; lane < lanes.size(); lane++) {
+            Move last = lanes.get(lane).get(lanes.get(lane).size() - 1);
+            if ((move.isOfDrain && last.op == move.op) || (ties != null && ties.follows(move, last))) {
                 return lane;
             }
             free = last.by < move.from ? lane : free;
         }
-        if (free == null) {
-            free = new ArrayList<>();
-            lanes.add(free);
+        if (free == lanes.size()) {
+            lanes.add(new ArrayList<>());
         }
         return free;
     }
@@ -56,6 +65,17 @@ final class QueueLanes {
 
         int width() {
             return positions.length;
+        }
+
+        /** Whether a move of one of these required operations is left. Only for lanes with ties. */
+        boolean hasAny(int... ops) {
+            for (int op : ops) {
+                int[] place = Objects.requireNonNull(places.get(op));
+                if (positions[place[0]] <= place[1]) {
+                    return true;
+                }
+            }
+            return false;
         }
 
         private @Nullable Move head(int lane) {

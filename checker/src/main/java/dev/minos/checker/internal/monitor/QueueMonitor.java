@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the histories of a FIFO queue, with empty dequeues, drains and indeterminate operations. Repeated elements are
- * first left out; if the others have an order, {@link RepeatedElements} decides.
+ * first left out; if the others have an order, {@link RepeatedElements} decides, as it does if clients have an order among equal times.
  *
  * <p>An element that is never returned stays, or an optional dequeue takes it. If such a u is ahead of v but its
  * enqueue completes later, u can move directly behind v: optional dequeues have no deadline, and the queue is non-empty
@@ -72,7 +72,7 @@ public final class QueueMonitor implements Monitor {
                     .toArray();
             return Finding.no(Phrases.NO_ORDER, blame);
         }
-        return isRelaxed ? decideRepeated() : Finding.yes(schedule(order));
+        return isRelaxed || h.predecessors != null ? decideRepeated() : Finding.yes(schedule(order, times(order)));
     }
 
     private Finding decideRepeated() {
@@ -98,9 +98,12 @@ public final class QueueMonitor implements Monitor {
                         ? new Move(NONE, element.value, element.enterFrom, element.enterFrom, false)
                         : move(element.enqueue, element.value, false))
                 .toList();
-        repeated = new RepeatedElements(subject, enqueues, dequeues);
+        QueueTies ties = h.predecessors == null ? null : new QueueTies(h, h.predecessors);
+        repeated = new RepeatedElements(subject, enqueues, dequeues, ties);
         List<QueueItem> order = repeated.order();
-        return order == null ? Finding.no(Phrases.NO_ORDER) : Finding.yes(schedule(order));
+        return order == null
+                ? Finding.no(Phrases.NO_ORDER)
+                : Finding.yes(schedule(order, ties == null ? times(order) : ties.times(order)));
     }
 
     private Move move(int op, @Nullable Object value, boolean isOfDrain) {
@@ -246,8 +249,8 @@ public final class QueueMonitor implements Monitor {
         return Objects.requireNonNull(byValue.get(element.value));
     }
 
-    /** Lets each item enter and leave as early as the order allows, and merges the two sequences by time. */
-    private int[] schedule(List<QueueItem> order) {
+    /** Lets each item enter and leave as early as the order allows. */
+    private static int[] times(List<QueueItem> order) {
         int[] times = new int[2 * order.size()];
         int entered = Integer.MIN_VALUE;
         int left = Integer.MIN_VALUE;
@@ -258,6 +261,11 @@ public final class QueueMonitor implements Monitor {
             times[2 * k] = entered;
             times[2 * k + 1] = left;
         }
+        return times;
+    }
+
+    /** Merges the enqueues and the dequeues by the times at which each item enters and leaves. */
+    private int[] schedule(List<QueueItem> order, int[] times) {
         IntList ops = new IntList();
         int[] stepsTaken = new int[h.size()];
         for (int event : Subject.sortedBy(times.length, i -> times[i])) {

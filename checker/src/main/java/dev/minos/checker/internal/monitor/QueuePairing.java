@@ -3,13 +3,16 @@ package dev.minos.checker.internal.monitor;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.monitor.QueueLanes.Move;
 import dev.minos.checker.internal.monitor.QueueLanes.Rest;
+import dev.minos.checker.internal.monitor.QueueTies.Debt;
 import dev.minos.checker.internal.search.IndeterminateCounts;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Indeterminate operations of one kind are used in the order of invocation, and never with each other.
  *   <li>A configuration is dropped if another has placed the same required moves with a subset of its indeterminate ones.
  * </ol>
+ *
+ * <p>With the order of the clients ({@link QueueTies}), rules 1 to 3 do not hold, and every ready pair is tried. Rule 4 may then lose an order.
  */
 final class QueuePairing {
     private static final int NEVER = QueueItem.NEVER;
@@ -36,6 +41,9 @@ final class QueuePairing {
     private static final int PATIENCE = 16;
 
     private static final int BYTES_PER_CONFIGURATION = 320;
+
+    /** What an order costs with ties, in steps of the other searches. */
+    private static final int STEPS_WITH_TIES = 2;
 
     record Unplaced(Rest enqueues, Rest dequeues) {}
 
@@ -46,6 +54,7 @@ final class QueuePairing {
      * @param removed how many indeterminate dequeues are used
      * @param left the latest invocation of a placed dequeue
      * @param score the placed dequeues, less a price for each indeterminate operation
+     * @param debts what the dequeues so far demand of the order of the remaining enqueues
      */
     record Order(
             @Nullable Order before,
@@ -55,7 +64,8 @@ final class QueuePairing {
             int used,
             int removed,
             int left,
-            int score) {}
+            int score,
+            List<Debt> debts) {}
 
     private static final class Value {
         final int number;
@@ -72,14 +82,21 @@ final class QueuePairing {
     private final List<Move> removals;
     private final Map<@Nullable Object, Value> values = new HashMap<>();
     private final IndeterminateCounts counts;
-    private final Map<Unplaced, List<Integer>> seen = new HashMap<>();
-    private final PriorityQueue<Order> open = new PriorityQueue<>((one, other) -> other.score - one.score);
+    private final Map<Unplaced, List<Order>> seen = new HashMap<>();
+    private final @Nullable QueueTies ties;
+    private final PriorityQueue<Order> open = new PriorityQueue<>(this::compare);
+
+    /** The debts that have blocked a move. Until one has, the orders that are better only for lacking it are postponed. */
+    private final Set<Debt> obstacles = new HashSet<>();
+
+    private final Map<Debt, List<Order>> postponed = new HashMap<>();
     private final int price;
     private final @Nullable Move neverEmpty;
     private Order best;
 
     /** Both lists are in the order of invocation. */
-    QueuePairing(List<Move> enqueues, List<Move> dequeues, SearchBudget budget) {
+    QueuePairing(List<Move> enqueues, List<Move> dequeues, @Nullable QueueTies ties, SearchBudget budget) {
+        this.ties = ties;
         this.budget = budget;
         this.counts = new IndeterminateCounts(budget);
         this.removals = dequeues.stream().filter(move -> move.by() == NEVER).toList();
@@ -95,7 +112,21 @@ final class QueuePairing {
         this.price = Math.max(1, Math.min(PATIENCE, dequeues.size() / (2 * indeterminate + 1)));
         this.neverEmpty = neverEmpty(enqueues, dequeues);
         Unplaced all = new Unplaced(required(enqueues), required(dequeues));
-        this.best = new Order(null, null, null, all, 0, 0, Integer.MIN_VALUE, 0);
+        this.best = new Order(null, null, null, all, 0, 0, Integer.MIN_VALUE, 0, List.of());
+    }
+
+    /** The best order first. With ties, that is the one with the fewest debts, and then with the most urgent moves. */
+    private int compare(Order one, Order other) {
+        if (one.score != other.score || ties == null) {
+            return other.score - one.score;
+        }
+        return one.debts.size() != other.debts.size()
+                ? one.debts.size() - other.debts.size()
+                : Long.compare(deadlines(one), deadlines(other));
+    }
+
+    private static long deadlines(Order order) {
+        return (order.enqueue == null ? 0L : order.enqueue.by()) + (order.dequeue == null ? 0L : order.dequeue.by());
     }
 
     /**
@@ -122,8 +153,8 @@ final class QueuePairing {
         return null;
     }
 
-    private static Rest required(List<Move> moves) {
-        return new QueueLanes(moves.stream().filter(move -> move.by() != NEVER).toList()).all();
+    private Rest required(List<Move> moves) {
+        return new QueueLanes(moves.stream().filter(move -> move.by() != NEVER).toList(), ties).all();
     }
 
     private Value value(Move move) {
@@ -140,8 +171,13 @@ final class QueuePairing {
                 return order;
             }
             best = order.score > best.score ? order : best;
-            if (!isCovered(order)) {
+            if (isCovered(order)) {
+                continue;
+            }
+            if (ties == null) {
                 expand(order, order.unplaced.enqueues.heads(), dequeues);
+            } else {
+                expandAll(order, order.unplaced.enqueues.heads(), dequeues);
             }
         }
         return best;
@@ -149,15 +185,57 @@ final class QueuePairing {
 
     /** Rule 5. Remembers the order if it is not covered. */
     private boolean isCovered(Order order) {
-        List<Integer> others = seen.computeIfAbsent(order.unplaced, unplaced -> new ArrayList<>(1));
-        for (int other : others) {
-            if (counts.noMore(other, order.used)) {
+        List<Order> others = seen.computeIfAbsent(order.unplaced, unplaced -> new ArrayList<>(1));
+        for (Order other : others) {
+            if (covers(other, order)) {
+                for (Debt debt : other.debts) {
+                    if (!order.debts.contains(debt)) {
+                        postponed
+                                .computeIfAbsent(debt, unused -> new ArrayList<>())
+                                .add(order);
+                    }
+                }
                 return true;
             }
         }
-        others.removeIf(other -> counts.noMore(order.used, other));
-        others.add(order.used);
+        others.removeIf(other -> covers(order, other));
+        others.add(order);
         return false;
+    }
+
+    private boolean covers(Order one, Order other) {
+        return counts.noMore(one.used, other.used)
+                && (one.debts.isEmpty()
+                        || one.debts.stream()
+                                .allMatch(debt -> !obstacles.contains(debt) || other.debts.contains(debt)));
+    }
+
+    private void expandAll(Order order, List<Move> enqueues, List<Move> dequeues) {
+        int leaveBy = dequeues.get(0).by();
+        int enterBy = enqueues.isEmpty() ? NEVER : enqueues.get(0).by();
+        int beginBy = Math.min(enterBy, leaveBy);
+        dequeues.removeIf(dequeue -> dequeue.from() > leaveBy || !isReady(order, dequeue));
+        enqueues.removeIf(enqueue -> enqueue.from() > beginBy || !isReady(order, enqueue));
+        for (Move dequeue : dequeues) {
+            if (dequeue.value() == null && Math.max(order.left, dequeue.from()) <= enterBy) {
+                place(order, null, dequeue);
+            }
+            for (Move enqueue : enqueues) {
+                if (Objects.equals(enqueue.value(), dequeue.value())) {
+                    place(order, enqueue, dequeue);
+                }
+            }
+            placeOptional(order, dequeue, beginBy);
+        }
+        for (Move enqueue : enqueues) {
+            if (canRemove(order, enqueue, leaveBy) && isReady(order, removals.get(order.removed))) {
+                place(order, enqueue, removals.get(order.removed));
+            }
+        }
+    }
+
+    private boolean isReady(Order order, Move move) {
+        return ties == null || ties.isReady(move, order.unplaced);
     }
 
     private void expand(Order order, List<Move> enqueues, List<Move> dequeues) {
@@ -203,7 +281,9 @@ final class QueuePairing {
     private void placeOptional(Order order, Move dequeue, int beginBy) {
         Value value = value(dequeue);
         int next = value.optional.isEmpty() ? 0 : counts.used(order.used, 2 * value.number);
-        if (next < value.optional.size() && value.optional.get(next).from() <= beginBy) {
+        if (next < value.optional.size()
+                && value.optional.get(next).from() <= beginBy
+                && isReady(order, value.optional.get(next))) {
             place(order, value.optional.get(next), dequeue);
         }
     }
@@ -217,9 +297,17 @@ final class QueuePairing {
     }
 
     private void place(Order order, @Nullable Move enqueue, Move dequeue) {
+        Debt obstacle = ties == null ? null : ties.blocking(enqueue == null ? dequeue : enqueue, order.debts);
+        if (obstacle != null) {
+            obstacles.add(obstacle);
+            open.addAll(Objects.requireNonNullElse(postponed.remove(obstacle), List.of()));
+            return;
+        }
         Unplaced rest =
                 new Unplaced(order.unplaced.enqueues.without(enqueue), order.unplaced.dequeues.without(dequeue));
-        budget.reserve(BYTES_PER_CONFIGURATION + 4L * (rest.enqueues.width() + rest.dequeues.width()));
+        List<Debt> debts = ties == null ? order.debts : ties.after(dequeue, rest, order.debts);
+        budget.spend(ties == null ? 0 : STEPS_WITH_TIES);
+        budget.reserve(BYTES_PER_CONFIGURATION + 4L * (rest.enqueues.width() + rest.dequeues.width() + debts.size()));
         int removed = dequeue.by() == NEVER ? 1 : 0;
         boolean spends = enqueue != null && (enqueue.by() == NEVER || removed > 0);
         open.add(new Order(
@@ -230,6 +318,7 @@ final class QueuePairing {
                 enqueue != null && spends ? counts.plus(order.used, 2 * value(enqueue).number + removed) : order.used,
                 order.removed + removed,
                 Math.max(order.left, dequeue.from()),
-                order.score + (spends ? -price : 1)));
+                order.score + (spends ? -price : 1),
+                debts));
     }
 }

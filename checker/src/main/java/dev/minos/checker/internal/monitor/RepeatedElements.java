@@ -19,13 +19,15 @@ import org.jspecify.annotations.Nullable;
 final class RepeatedElements {
     private final Subject subject;
     private final List<Move> enqueues;
+    private final @Nullable QueueTies ties;
     private final Order last;
     private final List<Order> steps = new ArrayList<>();
 
-    RepeatedElements(Subject subject, List<Move> enqueues, List<Move> dequeues) {
+    RepeatedElements(Subject subject, List<Move> enqueues, List<Move> dequeues, @Nullable QueueTies ties) {
+        this.ties = ties;
         this.subject = subject;
         this.enqueues = enqueues;
-        this.last = new QueuePairing(enqueues, dequeues, subject.budget()).search();
+        this.last = new QueuePairing(enqueues, dequeues, ties, subject.budget()).search();
         for (Order step = last; step.before() != null; step = step.before()) {
             steps.add(step);
         }
@@ -47,7 +49,8 @@ final class RepeatedElements {
             item.leaves(dequeue.op(), dequeue.from(), dequeue.by());
             order.add(item);
         }
-        unplaced().forEach(enqueue -> order.add(item(enqueue)));
+        List<Move> rest = ties == null ? unplaced() : ties.rest(last.unplaced(), last.debts());
+        rest.forEach(enqueue -> order.add(item(enqueue)));
         return order;
     }
 

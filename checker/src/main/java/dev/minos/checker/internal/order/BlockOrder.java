@@ -3,7 +3,6 @@ package dev.minos.checker.internal.order;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
-import dev.minos.history.internal.column.EqualTimes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,8 +36,11 @@ public final class BlockOrder {
         }
     }
 
-    /** @param witness a linearization of one key, as numbers of operations */
-    public static boolean exists(History history, EqualTimes ties, List<Integer> witness) {
+    /**
+     * @param predecessors by position in the witness, the positions of the operations that its client puts before it
+     * @param witness a linearization of one key, as numbers of operations
+     */
+    public static boolean exists(History history, int[][] predecessors, List<Integer> witness) {
         int[] invoked = new int[witness.size()];
         int[] completed = new int[invoked.length];
         int[] block = new int[invoked.length];
@@ -58,7 +60,6 @@ public final class BlockOrder {
             step[i] = 2 * updates + (isUpdate ? 0 : 1);
         }
         BlockOrder order = new BlockOrder(blocks + 1);
-        int[][] predecessors = ties.predecessors(invoked, completed);
         for (int i = 0; i < invoked.length; i++) {
             order.lastInvoked[block[i]] = Math.max(order.lastInvoked[block[i]], invoked[i]);
             order.firstCompleted[block[i]] = Math.min(order.firstCompleted[block[i]], completed[i]);

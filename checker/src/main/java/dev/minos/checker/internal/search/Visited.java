@@ -7,7 +7,7 @@ import dev.minos.checker.internal.budget.SearchBudget;
  * operations used, the first covers each later one that has used at least the same (R5). Otherwise the search would explore
  * a dead end once for every set of optional operations that it can spend on the way there.
  */
-final class Visited {
+public final class Visited {
     /** Stands for the operations used in the record of such a first configuration. */
     private static final long FIRST = -1;
 
@@ -16,13 +16,13 @@ final class Visited {
 
     private final IndeterminateCounts usage;
 
-    Visited(int width, IndeterminateCounts usage, SearchBudget budget) {
+    public Visited(int width, IndeterminateCounts usage, SearchBudget budget) {
         this.records = new Frontier(width, budget);
         this.usage = usage;
     }
 
     /** Adds a copy of {@code record} and returns its number; negative if it is there or covered. */
-    int add(long[] record) {
+    public int add(long[] record) {
         int used = (int) record[1];
         record[1] = FIRST;
         int first = records.add(record, used);
@@ -30,7 +30,7 @@ final class Visited {
         return first >= 0 || usage.noMore(records.trail(~first), used) ? first : records.add(record, used);
     }
 
-    void read(int number, long[] record) {
+    public void read(int number, long[] record) {
         records.read(number, record);
         record[1] = records.trail(number);
     }

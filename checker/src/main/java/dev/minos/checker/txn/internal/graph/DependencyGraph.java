@@ -3,6 +3,7 @@ package dev.minos.checker.txn.internal.graph;
 import dev.minos.checker.txn.internal.observe.Observations;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -22,9 +23,15 @@ public final class DependencyGraph {
     private final Set<Criterion> acyclic = new HashSet<>();
 
     public DependencyGraph(Observations seen) {
+        this(seen, List.of());
+    }
+
+    /** @param known edges that the history does not show */
+    public DependencyGraph(Observations seen, List<Dependency> known) {
         this.seen = seen;
         int[] starts = new int[seen.history().size() + seen.okTransactions() + seen.keys() + 2];
         nodes = Edges.list(seen, (from, to, kind) -> starts[from + 2]++);
+        known.forEach(edge -> starts[edge.from() + 2]++);
         for (int node = 2; node < nodes + 2; node++) {
             starts[node] += starts[node - 1];
         }
@@ -35,6 +42,11 @@ public final class DependencyGraph {
             ends[edge] = to;
             labels[edge] = (byte) kind.ordinal();
         });
+        for (Dependency dependency : known) {
+            int edge = starts[dependency.from() + 1]++;
+            ends[edge] = dependency.to();
+            labels[edge] = (byte) dependency.kind().ordinal();
+        }
         first = starts;
         targets = ends;
         kinds = labels;
