@@ -99,6 +99,8 @@ final class DelayedFailpointsIT {
             }
             cluster.change("/remove", "{\"id\":\"" + joiner + "\"}");
             cluster.kill(joiner);
+            // The next trial must not begin with the backlog of this one.
+            awaitCommits(founders);
         }
 
         private String launchJoiner() throws IOException {
