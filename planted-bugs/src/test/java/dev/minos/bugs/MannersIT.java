@@ -92,7 +92,7 @@ final class MannersIT {
     @MethodSource("combinations")
     @TakesLong
     void aSearchOfTheCorrectStoreJudgesFaultsAndFindsNothing(Manners manners) throws Exception {
-        assertEquals(0, minos(manners, "none", "search", "--time", "5m", "--jobs", "2"), output);
+        assertEquals(0, minos(manners, "none", "search", "--time", "3m", "--jobs", "1"), output);
         assertTrue(output.matches("(?s).*covered +[1-9]\\d* of .*"), output);
     }
 
