@@ -72,7 +72,7 @@ class CheckJoinTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             <1 invoke write x a 1><1 ok write x a 5><1 invoke read x nil 5><1 ok read x a 5> & <2 invoke write x b 1><2 ok write x b 5><2 invoke read x nil 5><2 ok read x nil 5> | ^1
-            <1 invoke write x a 5><1 ok write x a 5><1 invoke read x nil 5><1 ok read x b 5> & <2 invoke write x b 5><2 ok write x b 5><2 invoke read x nil 5><2 ok read x a 5> | ^2.*same time
+            <1 invoke write x a 5><1 ok write x a 5><1 invoke read x nil 5><1 ok read x b 5> & <2 invoke write x b 5><2 ok write x b 5><2 invoke read x nil 5><2 ok read x a 5> | ^1.*its own order among equal times
             <1 invoke write x a 5><1 ok write x a 5><1 invoke read x nil 5><1 ok read x a 5> & <2 invoke write x b 5><2 ok write x b 5><2 invoke read x nil 5><2 ok read x b 5> | ^0(?!.*warning)
             <1 invoke write x a 1><1 ok write x a 5> & <2 invoke read x nil 5><2 ok read x nil 5> | ^0(?!.*warning)
             <1 invoke read x nil 5><1 ok read x nil 9><2 invoke write x a 1><2 ok write x a 5><3 invoke read x nil 5><3 ok read x nil 6> & <4 invoke read y nil 1> | ^0
