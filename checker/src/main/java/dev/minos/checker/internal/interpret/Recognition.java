@@ -209,7 +209,8 @@ public record Recognition(String model, String others) {
             return SET;
         }
         throw new IllegalArgumentException(
-                "the reads do not tell whether add is that of a set or of a counter; use --model set or --model counter");
+                "the reads do not tell whether add is that of a set or of a counter; use --model set or --model counter"
+                        + " (add-and-get or get-and-add, if an add returns the value)");
     }
 
     private static Set<String> functions(History history) {

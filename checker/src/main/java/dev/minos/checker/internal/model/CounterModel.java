@@ -75,9 +75,9 @@ public final class CounterModel implements BuiltInModel<Long> {
         if (operation.argument() instanceof Long amount
                 && amount != 1
                 && !(amount == -1 && operation.f().equals("dec"))) {
-            throw new IllegalArgumentException(
-                    "the " + operation.f() + " of a counter changes it by 1, but this one has the value " + amount
-                            + " (index " + operation.index() + "); record other amounts as add");
+            throw new IllegalArgumentException("the " + operation.f()
+                    + " of a counter changes it by 1, but this one has the value " + amount + " (index "
+                    + operation.index() + "); record other amounts as add, or name a result with --field output=FIELD");
         }
         return 1;
     }
