@@ -1,5 +1,6 @@
 package dev.minos.cli;
 
+import dev.minos.cli.check.CheckCommand;
 import dev.minos.cli.command.HelpLayout;
 import dev.minos.cli.command.MaelstromArguments;
 import dev.minos.cli.command.Subcommands;
@@ -9,8 +10,11 @@ import dev.minos.cli.support.Failure;
 import dev.minos.cli.support.LinuxCommands;
 import dev.minos.scenario.internal.record.MinosVersion;
 import dev.minos.yaml.internal.Suggestion;
+import java.io.File;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -101,7 +105,10 @@ public final class Main implements Runnable {
     static int execute(PrintWriter out, PrintWriter err, String... typed) {
         int code;
         try {
-            code = parseAndExecute(out, err, typed);
+            List<Path> histories = onlyHistories(typed);
+            code = histories.isEmpty()
+                    ? parseAndExecute(out, err, typed)
+                    : CheckCommand.withDefaults(histories, out, err);
         } catch (Exception | Error e) {
             // The JVM's own exit code for this would be 1, and 1 says that consistency was violated.
             code = failed(e, err);
@@ -109,6 +116,18 @@ public final class Main implements Runnable {
         out.flush();
         err.flush();
         return code;
+    }
+
+    /** The paths of a check without options; otherwise empty. Picocli would take half the time of a short one. */
+    private static List<Path> onlyHistories(String... typed) {
+        List<Path> paths = new ArrayList<>();
+        for (int i = 1; i < typed.length && typed[0].equals("check"); i++) {
+            if (typed[i].startsWith("-") || !new File(typed[i]).exists()) {
+                return List.of();
+            }
+            paths.add(Path.of(typed[i]));
+        }
+        return paths;
     }
 
     private static int failed(Throwable exception, PrintWriter err) {

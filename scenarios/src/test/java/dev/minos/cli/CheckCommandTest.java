@@ -424,6 +424,22 @@ class CheckCommandTest {
                 .ok(2, "v2");
     }
 
+    /** Without options, the command line does not go through the parser. */
+    @Test
+    void aCheckSaysTheSameWithAndWithoutTheParser() throws IOException {
+        Files.writeString(history, "process,f,value,start,end\n1,write,a,1,2\n2,read,b,3,4\n");
+        for (Path path : List.of(history, Files.createDirectory(directory.resolve("empty")))) {
+            assertEquals(transcript("--", path.toString()), transcript(path.toString()));
+        }
+    }
+
+    private String transcript(String... arguments) {
+        out.getBuffer().setLength(0);
+        err.getBuffer().setLength(0);
+        int code = check(arguments);
+        return (code + "\n" + out + err).replaceAll("[\\d.]+ [mn]?s\\b", "TIME");
+    }
+
     private int check(String... arguments) {
         String[] all = new String[arguments.length + 1];
         all[0] = "check";

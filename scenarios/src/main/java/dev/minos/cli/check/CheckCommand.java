@@ -246,8 +246,17 @@ public final class CheckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         CommandLine line = Objects.requireNonNull(spec).commandLine();
-        PrintWriter out = line.getOut();
-        PrintWriter err = line.getErr();
+        return check(line.getOut(), line.getErr());
+    }
+
+    /** Runs the command without options, which needs no parser. */
+    public static int withDefaults(List<Path> paths, PrintWriter out, PrintWriter err) throws IOException {
+        CheckCommand command = new CheckCommand();
+        command.paths = paths;
+        return command.check(out, err);
+    }
+
+    private int check(PrintWriter out, PrintWriter err) throws IOException {
         boolean showsProgress =
                 !json && bench == 0 && Terminal.standardOutput(out).rewritable();
         try (CheckProgress progress = showsProgress ? CheckProgress.on(out) : CheckProgress.none()) {
@@ -437,6 +446,8 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     private RuntimeException usage(String sentence) {
-        return new ParameterException(Objects.requireNonNull(spec).commandLine(), sentence);
+        return spec == null
+                ? new UsageException(sentence + " See 'minos check --help'.")
+                : new ParameterException(spec.commandLine(), sentence);
     }
 }

@@ -4,6 +4,7 @@ import dev.minos.history.HistoryFormatException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -81,7 +82,17 @@ public final class TextInput {
     }
 
     @SuppressWarnings("deprecation") // A user's build may bring a Commons IO that has no builders.
-    private static InputStream asUtf8(InputStream source) throws IOException {
+    private static InputStream asUtf8(InputStream bytes) throws IOException {
+        // Loading the classes of Commons IO takes a twentieth of a short check, and no mark begins with an visible
+        // ASCII character.
+        PushbackInputStream source = new PushbackInputStream(bytes);
+        int first = source.read();
+        if (first >= 0) {
+            source.unread(first);
+        }
+        if (first > 0 && first < 0x80) {
+            return source;
+        }
         BOMInputStream in = new BOMInputStream(
                 source,
                 ByteOrderMark.UTF_8,
