@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,7 @@ final class Trials {
                 + allowance(options.timeout(), least, verdict.nanos()).toNanos();
         Counterexample example = verdict.counterexample();
         this.shownPart = IntStream.range(0, keys.size())
-                .filter(part -> example.equals(keys.get(part).counterexample()))
+                .filter(part -> Objects.equals(keys.get(part).counterexample(), example))
                 .findFirst()
                 .orElseThrow();
         this.shown = history.select(op -> history.key(op) == partition.key(shownPart));

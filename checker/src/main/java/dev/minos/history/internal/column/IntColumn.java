@@ -19,15 +19,19 @@ public final class IntColumn extends GrowingColumn {
     }
 
     public void set(int i, int value) {
-        if (i >= data.length) {
-            if (value == absent) {
-                return;
-            }
-            int filled = data.length;
-            data = Arrays.copyOf(data, capacityFor(i));
-            if (absent != 0) {
-                Arrays.fill(data, filled, data.length, absent);
-            }
+        int[] d = data;
+        if (i < d.length) {
+            d[i] = value;
+        } else if (value != absent) {
+            grow(i, value);
+        }
+    }
+
+    private void grow(int i, int value) {
+        int filled = data.length;
+        data = Arrays.copyOf(data, capacityFor(i));
+        if (absent != 0) {
+            Arrays.fill(data, filled, data.length, absent);
         }
         data[i] = value;
     }

@@ -9,6 +9,7 @@ public final class LongIntMap {
     /** The values with their top bit inverted, so that 0 marks a free slot. */
     private int[] values = new int[keys.length];
 
+    private int shift = Long.numberOfLeadingZeros(keys.length - 1);
     private int size;
 
     public int get(long key) {
@@ -27,7 +28,7 @@ public final class LongIntMap {
     }
 
     private int slot(long key) {
-        int slot = (int) (key * 0x9E3779B97F4A7C15L >>> Long.numberOfLeadingZeros(keys.length - 1));
+        int slot = (int) (key * 0x9E3779B97F4A7C15L >>> shift);
         while (keys[slot] != key && values[slot] != 0) {
             slot = slot + 1 & keys.length - 1;
         }
@@ -39,6 +40,7 @@ public final class LongIntMap {
         int[] formerValues = values;
         keys = new long[2 * formerKeys.length];
         values = new int[keys.length];
+        shift--;
         for (int former = 0; former < formerKeys.length; former++) {
             if (formerValues[former] != 0) {
                 int slot = slot(formerKeys[former]);

@@ -10,7 +10,6 @@ import dev.minos.history.internal.rows.TableFile;
 import dev.minos.history.internal.table.Cells;
 import dev.minos.history.internal.table.Table;
 import dev.minos.history.internal.text.BadInput;
-import dev.minos.history.internal.text.TextInput;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -54,7 +53,6 @@ record FileTable(
         TableFile read = null;
         List<String> notes = new ArrayList<>();
         HistoryFormatException refusal = null;
-        boolean hasKnownNames = format != Format.CSV || CsvTable.hasOperations(TextInput.sample(in));
         try {
             switch (format) {
                 case CSV -> read = CsvTable.read(in, blocks, hasRules, table);
@@ -73,6 +71,6 @@ record FileTable(
                 notes,
                 Sources.NONE,
                 refusal,
-                refusal == null && notes.isEmpty() && hasKnownNames);
+                refusal == null && notes.isEmpty() && (read == null || read.hasKnownNames()));
     }
 }

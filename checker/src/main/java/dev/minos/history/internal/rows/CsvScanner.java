@@ -22,6 +22,9 @@ final class CsvScanner {
     int[] starts = new int[16];
 
     int[] ends = new int[starts.length];
+    /** For each cell, the number if {@link Long#toString(long)} spells it so without a sign, and otherwise negative. */
+    long[] wholes = new long[starts.length];
+
     int width;
     /** The line on which the latest record starts. */
     long line;
@@ -90,25 +93,64 @@ final class CsvScanner {
         width = 0;
         lineEnds = 0;
         allBits = 0;
-        escaped.clear();
+        if (!escaped.isEmpty()) {
+            escaped.clear();
+        }
+        byte between = separator;
         for (int at = from; ; at++) {
             if (width == starts.length) {
                 widen();
             }
-            starts[width] = at;
-            at = endOfText(bytes, at, to);
-            while (at < to && bytes[at] == '"' && !isBlank(bytes, starts[width], at)) {
-                at = endOfText(bytes, at + 1, to);
+            // Most cells are plain, and this loop is all that they cost.
+            int start = at;
+            long whole = 0;
+            int digits = 0;
+            byte next = 0;
+            for (; at < to && (next = bytes[at]) > '"' && next != between; at++) {
+                whole = 10 * whole + (next - '0');
+                digits |= (next - '0') | ('9' - next);
             }
+            starts[width] = start;
             ends[width] = at;
-            at = at < to && bytes[at] == '"' ? endOfQuoted(bytes, at + 1, to) : at;
+            if (at < to && next != between && next != '\n' && next != '\r') {
+                at = endOfOther(bytes, at, to);
+                next = at < to ? bytes[at] : 0;
+                wholes[width] = whole(bytes, starts[width], ends[width]);
+            } else {
+                wholes[width] = digits < 0 || !isCanonical(bytes, start, at) ? -1 : whole;
+            }
             width++;
             if (at >= to) {
                 return at;
-            } else if (bytes[at] != separator) {
-                return bytes[at] == '\r' && at + 1 < to && bytes[at + 1] == '\n' ? at + 2 : at + 1;
+            } else if (next != between) {
+                return next == '\r' && at + 1 < to && bytes[at + 1] == '\n' ? at + 2 : at + 1;
             }
         }
+    }
+
+    /** Finds the rest of a cell that has spaces, quotes or other letters than ASCII. */
+    private int endOfOther(byte[] bytes, int from, int to) {
+        int at = endOfText(bytes, from, to);
+        while (at < to && bytes[at] == '"' && !isBlank(bytes, starts[width], at)) {
+            at = endOfText(bytes, at + 1, to);
+        }
+        ends[width] = at;
+        return at < to && bytes[at] == '"' ? endOfQuoted(bytes, at + 1, to) : at;
+    }
+
+    /** The number that the bytes spell, as for {@link #wholes}; negative if they spell none. */
+    static long whole(byte[] bytes, int from, int to) {
+        long whole = 0;
+        int at = from;
+        for (; at < to && bytes[at] >= '0' && bytes[at] <= '9'; at++) {
+            whole = 10 * whole + (bytes[at] - '0');
+        }
+        return at == to && isCanonical(bytes, from, to) ? whole : -1;
+    }
+
+    /** Nineteen digits can overflow only into the sign. */
+    private static boolean isCanonical(byte[] digits, int from, int to) {
+        return to - from == 1 || (to > from && to - from <= 19 && digits[from] != '0');
     }
 
     private void widen() {
@@ -117,6 +159,7 @@ final class CsvScanner {
         }
         starts = Arrays.copyOf(starts, 2 * width);
         ends = Arrays.copyOf(ends, 2 * width);
+        wholes = Arrays.copyOf(wholes, 2 * width);
     }
 
     /** The position of the next separator, line end or quote. */

@@ -77,7 +77,10 @@ public final class CsvTable {
 
     /** Whether the start of a file has a header that is meant for operations. */
     public static boolean hasOperations(String sample) {
-        Layout layout = layout(sample);
+        return isOfOperations(layout(sample), sample);
+    }
+
+    private static boolean isOfOperations(@Nullable Layout layout, String sample) {
         return layout != null
                 && split(sample.lines().skip(layout.titleLines()).findFirst().orElseThrow(), layout.separator())
                         .isOfOperations();
@@ -106,7 +109,9 @@ public final class CsvTable {
             throws IOException {
         String sample = TextInput.sample(in);
         List<String> lines = sample.lines().limit(MOST_TITLE_LINES + 2).toList();
-        Layout layout = hasRules && !hasOperations(sample) ? HeaderSearch.layout(lines, SEPARATORS) : layout(sample);
+        Layout layout = layout(sample);
+        boolean hasKnownNames = isOfOperations(layout, sample);
+        layout = hasRules && !hasKnownNames ? HeaderSearch.layout(lines, SEPARATORS) : layout;
         if (layout == null) {
             throw new BadInput(1, "expected a header row: process, f, key, value, start, end, outcome");
         }
@@ -118,7 +123,7 @@ public final class CsvTable {
         scanner.next();
         CsvTable csv = new CsvTable(scanner, table);
         csv.checkHeader(hasRules);
-        return csv.readRows(layout.separator() == ';' ? ',' : '.');
+        return csv.readRows(layout.separator() == ';' ? ',' : '.', hasKnownNames);
     }
 
     private void checkHeader(boolean hasRules) {
@@ -133,7 +138,7 @@ public final class CsvTable {
         }
     }
 
-    private TableFile readRows(char likelyDecimalMark) throws IOException {
+    private TableFile readRows(char likelyDecimalMark, boolean hasKnownNames) throws IOException {
         TableFile.LastCell unterminated = null;
         while (scanner.next()) {
             if (isPlainRow() || isRow(texts())) {
@@ -148,7 +153,7 @@ public final class CsvTable {
                 ? List.of()
                 : List.of("rows that stop before the end column are indeterminate: " + shortRows
                         + ", the first on line " + firstShortRow);
-        return new TableFile(table.size(), likelyDecimalMark, unitExponent, notes, unterminated);
+        return new TableFile(table.size(), likelyDecimalMark, unitExponent, notes, unterminated, hasKnownNames);
     }
 
     /** Whether the record is a row of operations at first sight, as nearly all are. */
@@ -220,13 +225,16 @@ public final class CsvTable {
 
     private void addRow() {
         byte[] bytes = scanner.bytes();
+        int record = table.size();
         for (int cell = 0; cell < fields.length; cell++) {
-            int from = cell < scanner.width ? scanner.starts[cell] : 0;
-            int to = cell < scanner.width ? scanner.ends[cell] : 0;
-            if (from < to && (bytes[from] <= ' ' || bytes[to - 1] <= ' ')) {
-                putTrimmed(cell);
+            if (cell >= scanner.width || scanner.starts[cell] == scanner.ends[cell]) {
+                fields[cell].set(record, Cells.NULL);
+            } else if (scanner.wholes[cell] >= 0) {
+                fields[cell].putWhole(record, scanner.wholes[cell]);
+            } else if (bytes[scanner.starts[cell]] > ' ' && bytes[scanner.ends[cell] - 1] > ' ') {
+                fields[cell].putText(record, bytes, scanner.starts[cell], scanner.ends[cell]);
             } else {
-                put(fields[cell], bytes, from, to);
+                putTrimmed(cell);
             }
         }
         table.add(scanner.line);
@@ -235,29 +243,20 @@ public final class CsvTable {
     private void putTrimmed(int cell) {
         byte[] trimmed = Padding.trimmed(scanner.text(cell)).getBytes(StandardCharsets.UTF_8);
         Field field = fields[cell];
-        put(field, trimmed, 0, trimmed.length);
+        long whole = CsvScanner.whole(trimmed, 0, trimmed.length);
+        if (whole >= 0) {
+            field.putWhole(table.size(), whole);
+        } else if (trimmed.length > 0) {
+            field.putText(table.size(), trimmed, 0, trimmed.length);
+        } else {
+            field.set(table.size(), Cells.NULL);
+        }
         if (trimmed.length < scanner.ends[cell] - scanner.starts[cell]) {
             field.untrimmed = field.untrimmed == null ? new Field(table.cells()) : field.untrimmed;
             isLaidOut |= cell == header.position(Column.START) || cell == header.position(Column.END);
             if (!isLaidOut) {
                 field.untrimmed.putText(table.size(), scanner.bytes(), scanner.starts[cell], scanner.ends[cell]);
             }
-        }
-    }
-
-    /** A cell is a number if {@link Long#toString(long)} spells it so. */
-    private void put(Field field, byte[] bytes, int from, int to) {
-        long whole = 0;
-        int at = from;
-        for (int digit; at < to && (digit = bytes[at] - '0') >= 0 && digit <= 9; at++) {
-            whole = 10 * whole + digit;
-        }
-        if (from == to) {
-            field.set(table.size(), Cells.NULL);
-        } else if (at == to && to - from <= 19 && whole >= 0 && (bytes[from] != '0' || to - from == 1)) {
-            field.putWhole(table.size(), whole); // Nineteen digits can overflow only into the sign.
-        } else {
-            field.putText(table.size(), bytes, from, to);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.minos.history.internal.rows;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,6 +106,9 @@ public final class ExactTimes {
 
     /** The events that have a time, in the order of their times and then of their numbers. */
     public int[] sorted() {
+        if (decimals != null) {
+            rank();
+        }
         int[] events = new int[size];
         int count = 0;
         for (int event = 0; event < size; count += has(event++) ? 1 : 0) {
@@ -123,15 +127,29 @@ public final class ExactTimes {
         return events;
     }
 
+    /** Puts the ranks of the decimals in place of the ticks, so that sorting compares only longs. */
+    private void rank() {
+        BigDecimal[] all = IntStream.range(0, size)
+                .filter(this::has)
+                .mapToObj(this::get)
+                .sorted()
+                .toArray(BigDecimal[]::new);
+        for (int event = 0; event < size; event++) {
+            ticks[event] = has(event) ? Arrays.binarySearch(all, get(event)) : NONE;
+        }
+    }
+
     private boolean isLater(int event, int other) {
-        return decimals == null ? ticks[event] > ticks[other] : compare(event, other) > 0;
+        return ticks[event] > ticks[other];
     }
 
     private void insert(int[] events, int from, int to) {
+        long[] times = ticks;
         for (int next = from + 1; next < to; next++) {
             int event = events[next];
+            long time = times[event];
             int at = next;
-            for (; at > from && isLater(events[at - 1], event); at--) {
+            for (; at > from && times[events[at - 1]] > time; at--) {
                 events[at] = events[at - 1];
             }
             events[at] = event;

@@ -161,7 +161,11 @@ public final class Cells {
                     | (long) kind << 32
                     | Integer.toUnsignedLong(ValueTable.hash((byte) 0, bytes, from, to));
         }
-        return (2L | kind) << 8 * (to - from) | ByteSearch.word(bytes, from, to - from);
+        long key = 2 | kind;
+        for (int at = from; at < to; at++) {
+            key = key << 8 | bytes[at] & 0xff;
+        }
+        return key;
     }
 
     private boolean spells(int code, byte[] bytes, int from, int to) {

@@ -18,6 +18,11 @@ public final class Field {
     /** The pages that this field may write. It shares the others with the field of which it is a copy. */
     private boolean[] isOwn = {};
 
+    /** The page that was written last, and its number. */
+    private int[] latest = EMPTY;
+
+    private int latestPage = -1;
+
     int wordBytes;
 
     /** The cells of CSV that had spaces around them, as they were written; null if none had. */
@@ -41,25 +46,27 @@ public final class Field {
     }
 
     public void set(int record, int code) {
-        int page = record >>> PAGE_BITS;
-        if (page >= isOwn.length || !isOwn[page]) {
-            if (code == code(record)) {
-                return;
-            }
-            own(page);
+        if (record >>> PAGE_BITS == latestPage) {
+            latest[record & PAGE - 1] = code;
+        } else if (code != code(record)) {
+            own(record >>> PAGE_BITS)[record & PAGE - 1] = code;
         }
-        pages[page][record & PAGE - 1] = code;
     }
 
-    private void own(int page) {
+    private int[] own(int page) {
         if (page >= pages.length) {
             int known = pages.length;
             pages = Arrays.copyOf(pages, 2 * page + 1);
             isOwn = Arrays.copyOf(isOwn, pages.length);
             Arrays.fill(pages, known, pages.length, EMPTY);
         }
-        pages[page] = pages[page] == EMPTY ? new int[PAGE] : pages[page].clone();
-        isOwn[page] = true;
+        if (!isOwn[page]) {
+            pages[page] = pages[page] == EMPTY ? new int[PAGE] : pages[page].clone();
+            isOwn[page] = true;
+        }
+        latestPage = page;
+        latest = pages[page];
+        return latest;
     }
 
     public void put(int record, @Nullable Object content) {
@@ -144,6 +151,7 @@ public final class Field {
 
     /** Keeps the first page, which the next records need. */
     void clear() {
+        latestPage = -1;
         pages = Arrays.copyOf(pages, Math.min(1, pages.length));
         isOwn = Arrays.copyOf(isOwn, pages.length);
         if (pages.length > 0 && isOwn[0]) {

@@ -60,13 +60,7 @@ public final class Groups {
     /** Separates the records that have different contents. */
     public void split(Field field) {
         start();
-        for (int from = 0; from < records; from += Field.PAGE) {
-            split(field, from, Math.min(records, from + Field.PAGE));
-        }
-    }
-
-    private void split(Field field, int from, int to) {
-        for (int record = from; record < to; record++) {
+        for (int record = 0; record < records; record++) {
             move(record, field.code(record));
         }
     }
