@@ -147,42 +147,19 @@ make_archives() {
   esac
 }
 
-# measure ARGUMENT...: sets $bytes to the amount of text in the paths among them, and $largest to that in one file. A pipe
-# counts as large, and a link in a directory as medium. Without GNU find, everything counts as large.
-measure() {
-  local word sizes paths=()
-  bytes=0 largest=0
-  for word; do
-    if [[ -e $word ]]; then paths+=("${word/#-/./-}"); fi
-  done
-  ((${#paths[@]} > 0)) || return 0
-  sizes=$(exec find -H "${paths[@]}" -type p -printf '1000000000 ' -o -type l -xtype f -printf '4000000 ' \
-    -o -name '*.gz' -printf '%s0 ' -o -printf '%s ' 2>/dev/null) || true
-  for word in ${sizes:-1000000000}; do
-    bytes=$((bytes + 10#$word)) largest=$((10#$word > largest ? 10#$word : largest))
-  done
-}
-
-# Most checks are over before the optimizing compiler has paid for itself: it would double their CPU time. So unless the input
-# is large, it gets only the engines, which may run long on any input, and later than usual. It gives up at once on a method
-# whose node limit is 0; the last pattern that matches counts. The quick compiler starts earlier than usual, because a check
-# has many loops that run once per key, and its code counts only calls. A full profile slows it, and a long search needs no more.
-# Short histories do without the optimizing compiler, and so without any counters, unless the user expects a long search.
+# tune_check ARGUMENT...: most checks are over before the optimizing compiler has paid for itself and for the counters that it
+# needs, so it runs only if the user expects a long search. Even then it gets only the engines, later than usual and with less
+# profiling. It gives up at once on a method whose node limit is 0; the last pattern that matches counts.
 tune_check() {
   local limit=-XX:CompileCommand=MaxNodeLimit
-  measure "$@"
-  if ((bytes > 400000000)); then return; fi
-  if ((bytes < 4000000)); then
-    collector=("${g1[@]}")
-    if ((largest < 64000)) && [[ ! " $*" =~ \ --(timeout|exhaustive|engine) ]]; then
-      options+=(-XX:TieredStopAtLevel=1 -XX:C1MaxInlineSize=12 -XX:C1MaxInlineLevel=2)
-      return
-    fi
+  options+=(-Xmn32m) # It saves a fifth of the memory.
+  if [[ ! " $*" =~ \ --(timeout|exhaustive|engine) ]]; then
+    options+=(-XX:TieredStopAtLevel=1)
+    return
   fi
   options+=(-XX:CompileCommand=quiet "$limit,*::*,0" "$limit,dev.minos.checker.*::*,80000"
     "$limit,dev.minos.checker.txn.*::*,0" "$limit,dev.minos.checker.txn.internal.search.*::*,80000"
     -XX:Tier4{InvocationThreshold=200000,MinInvocationThreshold=20000,CompileThreshold=600000,BackEdgeThreshold=1000000}
-    -XX:Tier3{MinInvocationThreshold=16,CompileThreshold=1000,BackEdgeThreshold=5000} -XX:Tier0InvokeNotifyFreqLog=5
     -XX:-C1Profile{VirtualCalls,InlinedCalls,Branches,Checkcasts})
 }
 

@@ -117,8 +117,9 @@ final class LauncherIT {
     }
 
     @Test
-    void aHistoryOfUnknownSizeKeepsTheOptimizingCompiler() throws Exception {
-        Said said = mac.run(ARCHIVE, Map.of(), "check", "my history.edn");
+    void onlyACheckThatMaySearchLongHasTheOptimizingCompiler() throws Exception {
+        assertSaid(0, "TieredStopAtLevel=1", mac.run(ARCHIVE, Map.of(), "check", "my history.edn"));
+        Said said = mac.run(ARCHIVE, Map.of(), "check", "--timeout", "10m", "my history.edn");
 
         assertSaid(0, "Main]", said);
         assertFalse(said.text().contains("TieredStopAtLevel"), said.text());
