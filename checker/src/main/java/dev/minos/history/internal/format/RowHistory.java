@@ -16,8 +16,8 @@ import dev.minos.history.internal.rows.Rows;
 import dev.minos.history.internal.rows.TimeOrder;
 import dev.minos.history.internal.rows.Timeline;
 import dev.minos.history.internal.table.Cells;
-import dev.minos.history.internal.table.Groups;
 import dev.minos.history.internal.table.Meanings;
+import dev.minos.history.internal.table.RecordGroups;
 import dev.minos.history.internal.table.Table;
 import dev.minos.history.internal.text.BadInput;
 import java.util.Arrays;
@@ -48,7 +48,7 @@ final class RowHistory {
     private final Meanings<Integer> keys;
     private final boolean hasRowPerLine;
 
-    private final Groups alike;
+    private final RecordGroups alike;
     /** For each group, an operation that has its invocation and one that has its response, from 1; 0 while there is none. */
     private final int[] invokedLike;
 

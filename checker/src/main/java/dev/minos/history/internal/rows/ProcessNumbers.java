@@ -1,6 +1,6 @@
 package dev.minos.history.internal.rows;
 
-import dev.minos.history.internal.table.Groups;
+import dev.minos.history.internal.table.RecordGroups;
 import dev.minos.history.internal.text.BadInput;
 import java.util.Arrays;
 import java.util.Collections;
@@ -24,7 +24,7 @@ public final class ProcessNumbers {
     private static final int NAMES_SHOWN = 10;
 
     private final Map<String, Integer> numbers = new LinkedHashMap<>();
-    private final Groups groups;
+    private final RecordGroups groups;
     private final int[] ofGroup;
     private final boolean renumbered;
     private final int firstFree;

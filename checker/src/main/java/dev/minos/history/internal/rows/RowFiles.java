@@ -1,7 +1,7 @@
 package dev.minos.history.internal.rows;
 
 import dev.minos.history.internal.convention.Functions;
-import dev.minos.history.internal.table.Groups;
+import dev.minos.history.internal.table.RecordGroups;
 import dev.minos.history.internal.text.BadInput;
 import java.util.Arrays;
 import java.util.List;
@@ -13,7 +13,7 @@ public final class RowFiles {
     private final Rows rows;
     private final List<TableFile> files;
     private final int[] ends;
-    private final Groups groups;
+    private final RecordGroups groups;
     private final List<Row> kinds;
 
     /** Each file has at least one row, unless it is the only one. */
@@ -34,7 +34,7 @@ public final class RowFiles {
     }
 
     /** The rows that agree in their file, names, function, outcome and errors. The caller may split them further. */
-    public Groups groups() {
+    public RecordGroups groups() {
         return groups;
     }
 

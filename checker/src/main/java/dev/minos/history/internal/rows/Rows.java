@@ -3,8 +3,8 @@ package dev.minos.history.internal.rows;
 import dev.minos.history.internal.column.EdnText;
 import dev.minos.history.internal.edn.Edn;
 import dev.minos.history.internal.table.Field;
-import dev.minos.history.internal.table.Groups;
 import dev.minos.history.internal.table.Meanings;
+import dev.minos.history.internal.table.RecordGroups;
 import dev.minos.history.internal.table.Table;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ public final class Rows extends AbstractList<Row> implements RandomAccess {
     }
 
     private final Table table;
-    private final Groups byShape;
+    private final RecordGroups byShape;
     private final Shape[] shapes;
 
     final Meanings<String> texts;
@@ -42,7 +42,7 @@ public final class Rows extends AbstractList<Row> implements RandomAccess {
             return Row.isError(text) ? text : "";
         });
         List<String> names = table.names();
-        byShape = new Groups(table.size());
+        byShape = new RecordGroups(table.size());
         for (String name : names) {
             Field field = table.field(name);
             if (!field.isComplete(table.size())) {
@@ -104,12 +104,12 @@ public final class Rows extends AbstractList<Row> implements RandomAccess {
     }
 
     /** The rows that have the same names. */
-    public Groups byShape() {
+    public RecordGroups byShape() {
         return byShape.copy();
     }
 
     /** Separates the rows that differ in one of the columns. */
-    public void split(Groups groups, Column... columns) {
+    public void split(RecordGroups groups, Column... columns) {
         Set<Field> fields = new LinkedHashSet<>();
         for (Shape shape : shapes) {
             for (Column column : columns) {
@@ -122,7 +122,7 @@ public final class Rows extends AbstractList<Row> implements RandomAccess {
     }
 
     /** The first row of each of the present groups. */
-    public List<Row> firsts(Groups groups) {
+    public List<Row> firsts(RecordGroups groups) {
         int[] firsts = new int[groups.size()];
         Arrays.setAll(firsts, groups::first);
         return new AbstractList<>() {

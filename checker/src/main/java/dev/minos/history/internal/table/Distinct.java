@@ -8,13 +8,13 @@ import java.util.Map;
 
 /** The distinct contents of a field, numbered in the order in which they first occur. Immutable. */
 public final class Distinct {
-    private final Groups groups;
+    private final RecordGroups groups;
     private final int[] positions;
     private final int[] counts;
     private final List<Object> contents = new ArrayList<>();
 
     Distinct(Field field, int records) {
-        groups = new Groups(records);
+        groups = new RecordGroups(records);
         groups.split(field);
         positions = new int[groups.size()];
         counts = new int[groups.size()];

@@ -9,7 +9,7 @@ import java.util.function.IntUnaryOperator;
  * Groups are numbered in the order of their first records. If there are very many, records that agree may be in different
  * ones. One thread.
  */
-public final class Groups {
+public final class RecordGroups {
     private static final int MOST_SHARED = 1 << 14;
 
     private final int records;
@@ -23,13 +23,13 @@ public final class Groups {
     private LongIntMap numbers = new LongIntMap();
 
     /** Starts with one group. */
-    public Groups(int records) {
+    public RecordGroups(int records) {
         this.records = records;
         size = Math.min(1, records);
     }
 
-    public Groups copy() {
-        Groups copy = new Groups(records);
+    public RecordGroups copy() {
+        RecordGroups copy = new RecordGroups(records);
         copy.groups = groups.clone();
         copy.firsts = firsts.clone();
         copy.size = size;
