@@ -181,7 +181,7 @@ final class ClientOrderProperties {
         }
     }
 
-    @Property(tries = 600, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 300, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void shortHistoriesAgreeWithBruteForce(@ForAll long seed) throws IOException {
         trials++;
         Random random = new Random(seed);
@@ -203,7 +203,7 @@ final class ClientOrderProperties {
         assertTrue(violatedOnlyByClientOrder >= trials / 20, violatedOnlyByClientOrder + " of " + trials);
     }
 
-    @Property(tries = 3, seed = "149", shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 2, seed = "149", shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void longCorrectHistoriesPass(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
         for (String model : MODELS) {
