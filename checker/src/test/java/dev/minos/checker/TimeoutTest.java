@@ -53,7 +53,8 @@ class TimeoutTest {
         if (!Models.register(model)) {
             PartCheck.Decider begun = model instanceof InvariantModel<?> weaker
                     ? InvariantCheck.of(weaker.invariant(), history, options)
-                    : new ModelCheck<>(history, history.byKey(), model, new ModelInput(model, history), Engine.AUTO);
+                    : new ModelCheck<>(
+                            history, history.byKey(), model, new ModelInput(model, history), Engine.AUTO, null);
             SearchBudget over = SearchBudget.until(() -> 1, 0, Long.MAX_VALUE);
             assertThrows(SearchBudget.Exceeded.class, () -> begun.decide(0, over, KeyDecider.Effort.ALL));
         }
