@@ -105,6 +105,8 @@ class TimeoutTest {
                     to.invoke((int) i, "add", null, i).invoke(0, "read", null).ok(0, List.of());
                 case "counter", "counter-bounds", "counter-final" ->
                     to.invoke((int) i, "add", null, i).invoke(0, "read", null).ok(0, 0L);
+                case "add-and-get" -> to.invoke(0, "inc", null).ok(0, i);
+                case "get-and-add" -> to.invoke(0, "inc", null).ok(0, i - 1);
                 case "queue", "total-queue" -> to.invoke(0, "enqueue", null, i).ok(0);
                 case "unique-ids" -> to.invoke(0, "generate", null).ok(0, i);
                 case "kafka" -> to.invoke((int) i, "send", null, List.of(List.of("send", "k", i)));
