@@ -142,12 +142,7 @@ public final class CheckResult {
 
     /** An unknown result if this one has the verdict that the doubt would reverse; otherwise this result. */
     public CheckResult withDoubt(Doubt raised) {
-        if (validity != raised.about()) {
-            return this;
-        }
-        String found = anomalies.isEmpty() ? "" : ": " + anomalies.get(0).description();
-        String asRead = ". As read (--ignore-doubt " + raised.kind().text() + "), it is " + validity.text() + found;
-        return new CheckResult(this, raised, raised.text() + asRead);
+        return validity == raised.about() ? new CheckResult(this, raised, raised.reason()) : this;
     }
 
     /**

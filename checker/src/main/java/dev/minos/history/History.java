@@ -7,11 +7,14 @@ import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.Origin;
 import dev.minos.history.internal.column.Originals.Part;
 import dev.minos.history.internal.column.Partition;
+import dev.minos.history.internal.column.ValueTable;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -73,9 +76,13 @@ public final class History {
     }
 
     private History(History same, Columns columns, Origin origin) {
+        this(same, columns, same.keys, origin);
+    }
+
+    private History(History same, Columns columns, Values keys, Origin origin) {
         this.columns = columns;
         this.values = same.values;
-        this.keys = same.keys;
+        this.keys = keys;
         this.errors = same.errors;
         this.functionNames = same.functionNames;
         this.modeNames = same.modeNames;
@@ -406,6 +413,22 @@ public final class History {
     /** The same with another origin. This method is not API. */
     public History with(Origin other) {
         return new History(this, columns, other);
+    }
+
+    /** A copy whose columns have been changed. This method is not API. */
+    public History rewritten(Consumer<Columns> change) {
+        Columns copy = columns.copy();
+        copy.ties = columns.ties;
+        change.accept(copy);
+        return new History(this, copy, origin);
+    }
+
+    /** A copy with another key for each operation. This method is not API. */
+    public History withKeys(IntFunction<Object> key) {
+        ValueTable table = new ValueTable();
+        History keyed =
+                rewritten(copy -> IntStream.range(0, size()).forEach(i -> copy.key.set(i, table.intern(key.apply(i)))));
+        return new History(this, keyed.columns, new Values(table), origin);
     }
 
     /** Null unless the events were sorted by time. This method is not API. */

@@ -84,10 +84,10 @@ final class DoubtsTest {
             kv       | f,value,start,end;put,a,1,;get,a,3,4;                                             | valid
             kv       | f,value,start,end,error;put,a,1,2,;get,a,3,4,;get,,5,6,no such key;               | failed-operations
             kv       | f,value,start,end,error;get,,1,2,no such key;put,a,3,4,;get,a,5,6,;               | valid
-            kv       | f,value,start,end,error;put,a,1,2,;put,b,3,4,STORED;get,a,5,6,;                   | failed-operations
+            kv       | f,value,start,end,error;put,a,1,2,;put,b,3,4,STORED;get,a,5,6,;                   | valid
             kv       | f,row,value,start,end;put,p,a,1,2;put,q,b,3,4;get,p,a,5,6;get,q,b,7,8;            | fields
-            kv       | f,value,start,end;get,(nil),1,2;put,a,3,4;get,a,5,6;                              | fields
-            kv       | f,value,start,end;put,a,1,2;get,(nil),3,4;                                        | invalid
+            kv       | f,value,start,end;get,(nil),1,2;put,a,3,4;get,a,5,6;                              | unused-results
+            kv       | f,value,start,end;put,a,1,2;get,(nil),3,4;                                        | unused-results
             kv       | f,value,start,end;get,b,1,2;put,a,3,4;get,a,5,6;                                  | invalid
             kv       | f,value,output,start,end;put,a,,1,2;put,b,a,3,4;del,,b,5,6;get,,,7,8;             | valid
             kv       | f,value,output,start,end;put,a,,1,2;put,b,a,3,4;put,c,a,5,6;get,,c,7,8;           | unused-results
@@ -115,15 +115,15 @@ final class DoubtsTest {
             mutex    | pid,f,output,start,end;1,acquire,5,1,2;2,acquire,6,5,6;                           | invalid
             mutex    | pid,f,value,start,end;1,acquire,p,1,2;2,acquire,q,3,4;                            | fields
             mutex    | pid,f,value,start,end;1,acquire,1,1,2;2,acquire,2,3,4;                            | invalid
-            kv       | pid,f,register,value,start,end;1,put,x,1,1,2;1,put,y,2,3,4;2,get,x,1,5,6;2,get,y,,7,8; | invalid
-            kv       | f,key,value,start,end,table;put,x,a,1,2,t1;put,x,b,3,4,t2;get,x,a,5,6,t1;get,x,,7,8,t2; | invalid
+            kv       | pid,f,register,value,start,end;1,put,x,1,1,2;1,put,y,2,3,4;2,get,x,1,5,6;2,get,y,,7,8; | fields
+            kv       | f,key,value,start,end,table;put,x,a,1,2,t1;put,x,b,3,4,t2;get,x,a,5,6,t1;get,x,,7,8,t2; | fields
             kv       | f,key,value,start,end,table;put,x,a,1,2,t1;put,x,b,3,4,t2;get,x,a,5,6,t1;         | fields
-            kv       | f,value,start,end,tid;put,a,1,2,71;put,b,3,4,72;get,a,5,6,71;                     | invalid
+            kv       | f,value,start,end,tid;put,a,1,2,71;put,b,3,4,72;get,a,5,6,71;                     | fields
             kv       | f,value,start,end,state;put,a,1,2,done;put,b,3,4,lost;get,a,5,6,done;             | fields
             kv       | f,cell,value,start,end;put,x,1,1,2;put,y,2,3,4;get,x,1,5,6;                       | fields
             kv       | f,cell,value,start,end;put,x,1,1,2;get,x,1,3,4;put,y,2,5,6;get,y,2,7,8;put,x,3,9,10;get,x,3,11,12;get,y,3,13,14; | fields
-            kv       | f,on_host,value,start,end;put,x,1,1,2;get,x,1,3,4;put,y,2,5,6;get,y,2,7,8;put,x,3,9,10;get,x,3,11,12;get,y,3,13,14; | valid
-            kv       | f,zone,value,start,end;put,x,1,1,2;get,x,1,3,4;get,y,1,5,6;put,y,2,7,8;get,x,2,9,10;get,y,2,11,12; | valid
+            kv       | f,on_host,value,start,end;put,x,1,1,2;get,x,1,3,4;put,y,2,5,6;get,y,2,7,8;put,x,3,9,10;get,x,3,11,12;get,y,3,13,14; | fields
+            kv       | f,zone,value,start,end;put,x,1,1,2;get,x,1,3,4;get,y,1,5,6;put,y,2,7,8;get,x,2,9,10;get,y,2,11,12; | fields
             kv       | f,value,start,end,seen;get,,1,9,b;put,a,3,4,;                                     | fields
             kv       | f,value,start,end,took_us;get,,1,9,8000;put,1,3,4,;                               | valid
             kv       | f,value,start,end,version;put,a,1,2,5;put,b,3,4,3;get,b,5,6,3;                    | unused-results
@@ -135,10 +135,31 @@ final class DoubtsTest {
             mutex    | pid,f,start,end,fencing_token;1,acquire,1,2,5;1,release,3,4,;2,acquire,5,6,3;     | unused-results
             mutex    | pid,f,start,end,token;1,acquire,1,2,5;2,acquire,3,4,6;1,release,5,6,5;            | invalid
             mutex    | pid,f,resource,start,end;1,acquire,a,1,2;2,acquire,b,3,4;1,release,a,5,6;         | fields
-            mutex    | pid,f,owner,start,end;1,acquire,a,1,2;2,acquire,b,3,4;1,release,a,5,6;            | invalid
+            mutex    | pid,f,owner,start,end;1,acquire,a,1,2;2,acquire,b,3,4;1,release,a,5,6;            | fields
             mutex    | pid,f,door,start,end;1,acquire,a,1,2;2,acquire,b,3,4;1,release,a,5,6;2,acquire,a,7,8; | fields
             queue    | f,value,start,end,error;enqueue,1,1,2,;enqueue,2,3,4,;dequeue,1,5,6,;dequeue,,7,8,no messages; | failed-operations
             queue    | f,value,start,end,error;enqueue,1,1,2,;enqueue,2,3,4,;dequeue,1,5,6,;dequeue,,7,8,timeout; | valid
+            kv       | f,value,start,end,error;put,a,1,2,STORED;put,b,3,4,STORED;get,a,5,6,;get,b,7,8,;  | failed-operations
+            kv       | f,key,value,start,end,error;put,x,a,1,2,;get,x,a,3,4,;get,x,,5,6,get x: EOF;put,y,b,7,8,put y: EOF; | valid
+            kv       | f,value,start,end,error;put,a,1,2,;get,a,3,4,;get,,5,6,status 404;put,b,7,8,status 503; | failed-operations
+            kv       | f,value,start,end,error;get,,1,2,;put,a,3,4,;get,,5,6,zork;get,a,7,8,;            | valid
+            kv       | f,value,start,end,error;get,,1,2,;put,a,3,4,;get,a,5,6,;get,,7,8,zork;            | failed-operations
+            kv       | f,value,start,end,outcome,error;put,a,1,2,ok,;get,a,3,4,ok,;get,,5,6,info,gone;   | valid
+            kv       | f,value,start,end,outcome,why;put,a,1,2,ok,;get,a,3,4,ok,;get,,5,6,fail,gone;put,b,7,8,info,; | failed-operations
+            kv       | f,value,start,end,error;put,1,1,2,;cas,2->3,3,4,zork;get,1,5,6,;                  | valid
+            kv       | f,value,start,end,error;put,1,1,2,;cas,2->3,3,4,zork;get,1,5,6,;cas,4->5,7,8,gone; | failed-operations
+            kv       | f,value,output,start,end;put,a,0,1,2;put,b,0,3,4;get,,b,5,6;                      | valid
+            kv       | f,value,output,start,end;put,a,e7,1,2;put,b,e3,3,4;put,a,e7,5,6;put,c,e5,7,8;get,,c,9,10; | valid
+            kv       | f,value,output,start,end;put,a,201,1,2;put,b,200,3,4;put,c,200,5,6;get,,c,7,8;    | valid
+            kv       | f,value,output,start,end;put,a,200,1,2;put,b,409,3,4;get,,b,5,6;                  | unused-results
+            kv       | f,value,output,start,end;put,a,1,1,2;del,,1,3,4;del,,0,5,6;get,,,7,8;             | valid
+            kv       | f,value,output,start,end;put,a,1,1,2;get,,a,3,4;del,,0,5,6;get,,,7,8;             | unused-results
+            kv       | f,value,start,end,won;put,1,1,2,;cas,2->3,3,4,false;cas,1->4,5,6,true;get,1,7,8,; | invalid
+            kv       | f,value,start,end,outcome,late;put,a,1,2,ok,;put,b,3,4,ok,true;get,b,5,6,ok,;get,a,7,8,ok,; | invalid
+            kv       | f,value,start,end,term;put,a,1,2,1;get,a,3,4,1;get,a,5,6,2;put,b,7,8,2;get,b,9,10,3; | valid
+            mutex    | pid,f,value,start,end;1,acquire,a,1,2;1,release,b,3,4;2,acquire,a,5,6;            | fields
+            kv       | f,value,start,end,took;put,a,10,12,2;get,a,20,23,3;put,b,30,32,2;get,b,40,43,3;get,b,50,52,2; | valid
+            kv       | f,value,output,start,end;put,a,1,1,2;put,bb,2,3,4;put,c,1,5,6;get,,c,7,8;         | valid
             set-full | f,value,start,end;add,1,1,2;read,"[1,7]",3,4;                                     | tolerated-anomalies
             """)
     void aFileGetsItsVerdictOrItsDoubt(String model, String lines, String expected, @TempDir Path directory)
@@ -191,9 +212,9 @@ final class DoubtsTest {
                     """.formatted(i, 100 - i, i));
         }
         Path file = Files.writeString(directory.resolve("history"), rows);
-        List<Origin.Reading> readings =
-                Objects.requireNonNull(Histories.read(file).origin().file()).readings(false);
-        assertEquals(List.of(), readings);
+        Origin.File read = Objects.requireNonNull(Histories.read(file).origin().file());
+        assertEquals(List.of(), read.layouts());
+        assertEquals(List.of(), read.unused());
     }
 
     @Test
@@ -207,7 +228,7 @@ final class DoubtsTest {
                 del,,9,10,true,
                 """);
         String advice = "--field 'absent=error:not found'";
-        assertTrue(String.valueOf(check(file, "info=success:false").reason()).contains(advice));
+        assertEquals(Validity.VALID, check(file, "info=success:false").validity());
         assertTrue(String.valueOf(check(file).reason()).contains("--field info=error:timeout "));
         assertTrue(String.valueOf(check(file, "info=error:timeout").reason()).contains(advice));
         for (String timeouts : List.of("info=success:false", "info=error:timeout")) {

@@ -84,8 +84,8 @@ final class UpdateResultsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            kv             | write   | 5           | 7 8              | true
-            kv             | write   | 5           | false            | true
+            kv             | write   | 5           | 7 8              | false
+            kv             | write   | 5           | false            | false
             kv             | write   | 5           | null true "OK"   | false
             kv             | write   | 5           | 5 5              | false
             kv             | write   | 5           | null 5           | false
@@ -96,15 +96,15 @@ final class UpdateResultsTest {
             set            | add     | 5           | 5 5              | false
             set            | add     | 5           | null 5           | true
             kv             | delete  | null        | false            | false
-            kv             | delete  | null        | true             | true
+            kv             | delete  | null        | true             | false
             kv             | cas     | [null,0]    | 0                | true
             kv             | cas     | [null,2]    | true false       | false
-            kv-append      | write   | "a"         | "b"              | true
-            set            | add     | 5           | 1                | true
+            kv-append      | write   | "a"         | "b"              | false
+            set            | add     | 5           | 1                | false
             set            | add     | 5           | true false 5     | false
-            queue          | enqueue | 5           | "full"           | true
-            mutex          | acquire | null        | "busy"           | true
-            multi-register | write   | [["w",1,2]] | 3                | true
+            queue          | enqueue | 5           | "full"           | false
+            mutex          | acquire | null        | "busy"           | false
+            multi-register | write   | [["w",1,2]] | 3                | false
             """)
     void aResultThatABuiltInModelCannotExplainIsADoubt(
             String model, String f, String argument, String results, boolean isDoubted, @TempDir Path directory)

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A history whose fields and lines are renamed, nested and reordered keeps its verdict, or the output names the cause. */
 class CheckFieldsProperties {
-    private static final Pattern OPTION = Pattern.compile("(?:add|With) --field (\\S+)");
+    private static final Pattern OPTION = Pattern.compile("(?:add|if so: ) --field (\\S+)");
 
     enum Syntax {
         JSON_ROWS,
@@ -68,16 +68,9 @@ class CheckFieldsProperties {
         String output = check(text, followed);
         for (int round = 0; output.charAt(0) != verdict; round++) {
             Matcher option = OPTION.matcher(output);
-            boolean namesField = option.find();
-            // If only deletes have seen that a write was lost, their results raise a doubt.
-            boolean namesDoubt = output.contains("--ignore-doubt unused-results");
-            assertTrue(round < 3 && (namesField || namesDoubt), rules + " " + followed + " " + output);
-            if (namesField) {
-                followed.add(option.group(1));
-                output = check(text, followed);
-            } else {
-                output = check(text, followed, "--ignore-doubt", "unused-results");
-            }
+            assertTrue(round < 5 && option.find(), rules + " " + followed + " " + output);
+            followed.add(option.group(1));
+            output = check(text, followed);
         }
 
         String stated = check(text, rules);
@@ -157,12 +150,12 @@ class CheckFieldsProperties {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             what,value,start,end;put,a,1,2;get,a,3,4                                 |                       | ^0.*from "what"
-            f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,gone: 7               |                       | ^2.*found nothing
+            f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,gone: 7               |                       | ^2.*key is absent
             f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,gone: 7               | absent=error:gone: 7  | ^1
             f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,EOF;put,b,7,8,EOF     |                       | ^0
             f,value,start,end,ok;put,a,1,2,true;get,,5,6,false                       | absent=ok:false       | ^1
-            f,value,start,end,hit,err;put,a,1,2;get,a,3,4,true;get,,5,6,false,reset  | absent=hit:false      | ^0
-            f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,reset                 | absent=value:         | ^0
+            f,value,start,end,hit,err;put,a,1,2;get,a,3,4,true;get,,5,6,false,timeout | absent=hit:false      | ^0
+            f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,timeout               | absent=value:         | ^0
             f,value,start,end,hit;put,a,1,2;get,a,3,4,true                           | absent=hti:false      | ^65.*"hti"
             f,value,start,end;put,a,1,2                                              | colour=f              | ^64.*MEANING=FIELD
             f,value,start,end;1,a,1,2;0,a,3,4                                        |                       | ^64.*read=f:0,write=f:1
@@ -170,20 +163,20 @@ class CheckFieldsProperties {
             f,value,start,end,ok;put,a,1,2,false;get,a,3,4,true                      |                       | ^2.*info=ok:false
             f,value,start,end;put,a,1,-1;get,a,3,4                                   |                       | ^65.*info=end:-1
             f,value,old,start,end,won;put,a,,1,2;cas,b,a,3,4,false                   | mismatch=won:false    | ^1
-            f,value,start,end,id;put,a,1,2,7;put,b,3,4,8;get,a,5,6,9                 |                       | ^1(?!.*--field)
+            f,value,start,end,id;put,a,1,2,7;put,b,3,4,8;get,a,5,6,9                 |                       | ^2.*ignore=id .violated
             f,value,start,end,acked;put,a,1,2,true;put,b,3,4,false;get,a,5,6,true    | ok=acked              | ^0.*indeterminate: 1
-            f,value,start,end,again;put,a,1,2,false;put,b,3,4,true;get,a,5,6,false   |                       | ^2.*hides a real violation
+            f,value,start,end,again;put,a,1,2,false;put,b,3,4,true;get,a,5,6,false   |                       | ^2.*info=again .linearizable.*ignore=again .violated
             f,value,start,end,'a, b';put,a,1,2,false;put,b,3,4,true;get,a,5,6,false  |                       | ^1(?!.*--field)
-            f,value,start,end,server;put,a,1,2,x;put,b,3,4,y;get,a,5,6,x;get,b,7,8,y |                       | ^1(?!.*--field)
-            f,value,start,end,found;put,a,1,2,true;get,a,3,4,true;get,,5,6,false     |                       | ^1(?!.*--field)
+            f,value,start,end,server;put,a,1,2,x;put,b,3,4,y;get,a,5,6,x;get,b,7,8,y |                       | ^2.*key=server.*ignore=server .violated
+            f,value,start,end,found;put,a,1,2,true;get,a,3,4,true;get,,5,6,false     |                       | ^2.*absent=found:false .violated
             f,value,start,end,found;put,0,1,2;get,0,3,4,true                         |                       | ^0(?!.*warning)
             f,value,start,end,name;put,a,1,2,x;put,b,3,4,y;get,a,5,6,x               | key=nmae              | ^65.*"nmae"
             f,value,start,end,got;put,a,1,2,a;get,a,3,4,                             | value=got             | ^2.*"value" is ignored
             f,value,start,end,got;put,a,1,2,;get,a,3,4,                              | output=got            | ^1.*"value" is ignored
             f,value,start,end,got;put,a,1,2,;get,,3,4,a                              | value=got,value=value | ^0(?!.*ignored)
-            f,value,start,end,got;put,0,1,2,;get,,3,4,                               | value=got             | ^2.*value=value the history is invalid
-            f,value,start,end,got;put,a,1,2,;get,,3,4,a                              | value=got             | ^2.*value=value the history is valid
-            f,value,start,end,outcome,st;put,a,1,2,false,;get,a,3,4,true,ok          | outcome=st            | ^2.*outcome=outcome the history is invalid
+            f,value,start,end,got;put,0,1,2,;get,,3,4,                               | value=got             | ^2.*value=value .violated
+            f,value,start,end,got;put,a,1,2,;get,,3,4,a                              | value=got             | ^2.*value=value .linearizable
+            f,value,start,end,outcome,st;put,a,1,2,false,;get,a,3,4,true,ok          | outcome=st            | ^2.*outcome=outcome .violated
             {'f':'put','value':1,'r':{'v':1},'start':1,'end':2};{'f':'get','value':1,'r':null,'start':3,'end':4} | output=r.v | ^1
             what,key,value,start,end;put,nemesis,a,1,2;get,nemesis,a,3,4             |                       | ^0.*from "what"
             f,value,start,end,again;put,a,1,2,0;put,nemesis,3,4,1;get,a,5,6,0        |                       | ^2.*info=again
@@ -196,13 +189,13 @@ class CheckFieldsProperties {
             f,key,value,t0,t1,took;put,k,a,10,12,2;get,k,a,30,34,4                   |                       | ^65.*start=t0,end=t1
             {:process 0 :type :invoke :f :write :value 1};{:process 0 :type :ok :f :write};{:process 0 :type :invoke :f :read};{:process 0 :type :ok :f :read :value 1 :got nil} | value=got | ^2.*value=value
             {:process 0 :type :invoke :f :write :value 1};{:process 0 :type :ok :f :write};{:process 0 :type :invoke :f :read};{:process 0 :type :ok :f :read :value 1 :got nil} | output=got | ^1
-            0\t:invoke\t:write\t1;0\t:ok\t:write\t1;0\t:invoke\t:read\tnil;0\t:fail\t:read\tnil\t:not-found | | ^2(?!.*--field).*found nothing
+            0\t:invoke\t:write\t1;0\t:ok\t:write\t1;0\t:invoke\t:read\tnil;0\t:fail\t:read\tnil\t:not-found | | ^2(?!.*--field).*key is absent
             {'process':0,'k':'call','f':'read'};{'process':0,'k':'ret','value':1,'err':'OK'} | invoke=k:call,return=k:ret | ^1
-            {'process':0,'type':'invoke','f':'read','value':null,'time':5};{'process':0,'type':'ok','f':'read','value':null,'time':7};{'process':'nemesis','type':'info','f':'kill'};{'process':1,'type':'invoke','f':'write','value':1,'time':1};{'process':1,'type':'ok','f':'write','value':1,'time':2} | | ^2.*order=time the history is invalid
+            {'process':0,'type':'invoke','f':'read','value':null,'time':5};{'process':0,'type':'ok','f':'read','value':null,'time':7};{'process':'nemesis','type':'info','f':'kill'};{'process':1,'type':'invoke','f':'write','value':1,'time':1};{'process':1,'type':'ok','f':'write','value':1,'time':2} | | ^2.*order=time .violated
             {'process':0,'type':'invoke','f':'read','value':null,'time':5};{'process':0,'type':'ok','f':'read','value':null,'time':7};{'process':0,'type':'invoke','f':'write','value':1,'time':1};{'process':0,'type':'ok','f':'write','value':1,'time':6} | | ^2.*cannot be checked with --field order=time
             {'f':'append','value':'a','output':'','start':1,'end':2};{'f':'get','output':'a','start':3,'end':4} | | ^0
             {:process 0 :type :invoke :f :write :value 1 :time 1};{:process 0 :type :ok :f :write :time 2};{:process 1 :type :invoke :f :read :time 2};{:process 1 :type :ok :f :read :time 3} | order=time | ^0
-            {:process 0 :type :invoke :f :txn :value [[:append 1 1]]};{:process 0 :type :ok :f :txn :value [[:append 1 1]]};{:process 0 :type :invoke :f :txn :value [[:r 1 nil]]};{:process 0 :type :ok :f :txn :value [[:r 1 [1]]]};{:process :last :type :invoke :f :txn :value [[:r 1 nil]]};{:process :last :type :ok :f :txn :value [[:r 1 [2]]]} | | ^2.*"last".*invalid
+            {:process 0 :type :invoke :f :txn :value [[:append 1 1]]};{:process 0 :type :ok :f :txn :value [[:append 1 1]]};{:process 0 :type :invoke :f :txn :value [[:r 1 nil]]};{:process 0 :type :ok :f :txn :value [[:r 1 [1]]]};{:process :last :type :invoke :f :txn :value [[:r 1 nil]]};{:process :last :type :ok :f :txn :value [[:r 1 [2]]]} | | ^2.*"last".*violated
             """)
     void eachRuleHasItsEffect(String lines, String rule, String pattern) throws IOException {
         String output =
@@ -220,7 +213,7 @@ class CheckFieldsProperties {
             f,value,start,end,got;put,[x 1],1,2,;get,x,3,4,                         | output=got       | ^65
             {'f':'put','value':[1,1],'start':1,'end':2};{'f':'get','value':[2,null],'got':null,'start':3,'end':4} | output=got | ^0
             {'f':'put','value':[1,1],'start':1,'end':2};{'f':'get','value':[1,null],'got':null,'start':3,'end':4} | output=got | ^1
-            {:process 0 :type :invoke :f :read :value [1 nil]};{:process 0 :type :ok :f :read :value [1 5] :got nil} | output=got | ^2.*it is valid
+            {:process 0 :type :invoke :f :read :value [1 nil]};{:process 0 :type :ok :f :read :value [1 5] :got nil} | output=got | ^2.*nothing-observed .linearizable
             """)
     void aReadOfNothingKeepsItsIndependentKey(String lines, String rule, String pattern) throws IOException {
         String output = check(lines.replace(';', '\n').replace('\'', '"') + "\n", List.of(rule), "--independent");

@@ -77,7 +77,7 @@ class CheckFormatsProperties {
                     String argument = words[0].matches("read|dequeue") ? nothing : words[1];
                     lines.add(line.formatted(i, spelling.of("invoke"), f, argument, name, null));
                 }
-                String type = rows && !outcome.equals("fail") ? "" : spelling.of(outcome);
+                String type = rows && outcome.equals("ok") ? "" : spelling.of(outcome);
                 String error = words.length > 3 ? "'" + words[3] + "'" : "null";
                 lines.add(line.formatted(i, type, f, words[1], name, error, 2 * i, 2 * i + 1));
             }
@@ -109,13 +109,12 @@ class CheckFormatsProperties {
         for (Layout layout : Layout.values()) {
             for (Spelling spelling : Spelling.values()) {
                 String text = layout.text(operations, spelling);
-                boolean takesFields = layout != Layout.TEXT && layout != Layout.LOG;
-                String wanted = takesFields ? expected : expected.replaceAll(", or use --field ('[^']*'|[^.]*)", "");
+
                 // Only Jepsen's formats get the hint at Knossos' convention for nil.
-                if (layout.compareTo(Layout.JSONL) >= 0 && wanted.contains("--nil-read")) {
-                    assertEquals(wanted.charAt(0), check(text).charAt(0), text);
+                if (layout.compareTo(Layout.JSONL) >= 0 && expected.contains("--nil-read")) {
+                    assertEquals(expected.charAt(0), check(text).charAt(0), text);
                 } else {
-                    assertEquals(wanted, check(text), text);
+                    assertEquals(expected, check(text), text);
                 }
             }
         }
@@ -123,11 +122,11 @@ class CheckFormatsProperties {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            write 1;read 1;read null info key not found                   | ^2.*found nothing
-            read null info key not found;write 1;read 1                   | ^0$
+            write 1;read 1;read null fail key not found                   | ^2.*key is absent
+            read null fail key not found;write 1;read 1                   | ^0$
             write 1;read 1;read null info leader not found                | ^0$
-            write 1;cas [1,2] info mismatch;read 1                        | ^2.*another value.*as :fail
-            enqueue 1;dequeue null info empty;dequeue 1                   | ^2.*queue empty
+            write 1;cas [1,2] fail conflict;read 1                        | ^2.*another value
+            enqueue 1;dequeue null fail empty;dequeue 1                   | ^2.*nothing was found
             write 1;write 2 info deadline exceeded;read 1                 | ^0$
             read 0;write 7;write 8;read 7                                 | ^1.*--initial 0.*another violation.*7
             read 5;add 1;read 6;read 5                                    | ^1.*--initial 5.*another violation
@@ -135,7 +134,7 @@ class CheckFormatsProperties {
             add 2;read 2;final-read 2                                     | ^64.*operation "final-read"
             write 1;write 2;add 2;read 2                                  | ^64.*operation "add"
             write [4,[['w',0,1],['w',1,1]]];read [4,[['r',1,1]]]          | ^0$
-            write [4,[['w',0,1]]];read [4,null] fail;read [4,[['r',0,1]]] | ^0$
+            write [4,[['w',0,1]]];read [4,null] fail timeout;read [4,[['r',0,1]]] | ^0$
             write [4,[['w',0,1]]];read [4,[['r',0,null]]]                 | ^1.*--nil-read
             write [4,[['w',0,1]]];read [4,[['w',0,1]]]                    | ^0$
             write [5,[['w',0,1]]];read [5,[['r',0,1]]]                    | ^64.*--independent
@@ -196,7 +195,7 @@ class CheckFormatsProperties {
             return code
                     + output.toString()
                             .lines()
-                            .filter(line -> line.matches(" *(warning|hint|minos):.*|.*--ignore-doubt.*"))
+                            .filter(line -> line.matches(" *(warning|hint|minos|unknown):.*"))
                             .map(line -> line.replace(file.toString(), "").replaceAll("index \\d+|FIELD:[\\w-]+", ""))
                             .collect(Collectors.joining());
         } finally {

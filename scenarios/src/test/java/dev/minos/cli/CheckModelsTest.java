@@ -350,27 +350,27 @@ class CheckModelsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            0 enqueue 1 ok 1;1 dequeue nil fail :exhausted                  | 2 | dequeue at index 2 (exhausted)
-            0 enqueue 1 ok 1;1 dequeue nil fail nil,:error,:empty           | 2 | found the queue empty, the history is
-            0 enqueue 1 ok 1;1 dequeue nil fail nil;1 drain nil ok [1]      | 2 | found the queue empty, the history is
-            0 write 1 ok 1;1 read nil fail nil,:error,[:key-does-not-exist] | 2 | If they found nothing
-            0 write 1 ok 1;1 cas [1,2] fail nil,:error,:precondition-failed | 2 | --failed-cas observe
-            0 acquire nil ok nil;1 release nil ok nil                       | 2 | ignores who owns a lock
-            0 acquire nil ok 5;0 release nil ok nil;1 acquire nil ok 5      | 2 | ignores fencing tokens
-            0 acquire 1 ok {:fence,5};0 release 2 ok {:fence,0};1 acquire 3 ok {:fence,4} | 2 | returned 4 after
-            0 acquire nil ok nil,:token,5;0 release nil ok nil;1 acquire nil ok nil,:fence,4 | 2 | returned 4 after
-            0 acquire nil ok 1;0 release nil ok nil;1 acquire nil ok 0      | 2 | returned 0 after
-            0 write 1 ok 1;1 read nil ok 1;1 read nil fail :NoNodeException | 2 | If they found nothing
-            0 write 1 ok 1;1 read nil ok 1;1 read nil fail nil,:error,404   | 2 | If they found nothing
+            0 enqueue 1 ok 1;1 dequeue nil fail :exhausted                  | 2 | #2 dequeue ended with
+            0 enqueue 1 ok 1;1 dequeue nil fail nil,:error,:empty           | 2 | mean that nothing was found?
+            0 enqueue 1 ok 1;1 dequeue nil fail nil;1 drain nil ok [1]      | 2 | mean that nothing was found?
+            0 write 1 ok 1;1 read nil fail nil,:error,[:key-does-not-exist] | 2 | mean that the key is absent?
+            0 write 1 ok 1;1 cas [1,2] fail nil,:error,:precondition-failed | 2 | mismatch=error:precondition-failed
+            0 acquire nil ok nil;1 release nil ok nil                       | 2 | another process held the lock
+            0 acquire nil ok nil,:token,5;0 release nil ok nil;1 acquire nil ok nil,:token,5 | 2 | fencing token 5 after
+            0 acquire 1 ok {:fence,5};0 release 2 ok {:fence,0};1 acquire 3 ok {:fence,4} | 2 | fencing token 4 after
+            0 acquire nil ok nil,:token,5;0 release nil ok nil;1 acquire nil ok nil,:fence,4 | 2 | fencing token 4 after
+            0 acquire nil ok 1;0 release nil ok nil;1 acquire nil ok 0      | 2 | fencing token 0 after
+            0 write 1 ok 1;1 read nil ok 1;1 read nil fail :NoNodeException | 2 | mean that the key is absent?
+            0 write 1 ok 1;1 read nil ok 1;1 read nil fail nil,:error,404   | 2 | mean that the key is absent?
             0 acquire nil ok nil;0 acquire nil ok nil                       | 1 | reentrant
-            0 acquire 9 ok 9;0 release 9 ok 9;1 acquire 4 ok 4              | 2 | returned 4 after
-            0 add 1 ok 1;1 read nil ok [1];1 read nil fail :not-found       | 2 | If they found nothing
-            0 append "a" ok "a";1 read nil ok "a";1 read nil fail :missing  | 2 | If they found nothing
+            0 acquire 9 ok 9;0 release 9 ok 9;1 acquire 4 ok 4              | 2 | fencing token 4 after
+            0 add 1 ok 1;1 read nil ok [1];1 read nil fail :not-found       | 2 | mean that the key is absent?
+            0 append "a" ok "a";1 read nil ok "a";1 read nil fail :missing  | 2 | mean that the key is absent?
             0 send [[:send,1,2]] ok [[:send,1,[0,2]]];1 subscribe [1] ok [1];1 poll [[:poll]] info nil | 1 | indeterminate polls
             0 write nil ok 3;1 read nil ok 3                                | 2 | no write has a value
             0 write [nil,3] ok [1,3];1 cas [nil,[3,4]] info nil;0 read [nil,nil] ok [2,4]      | 0 | [version value]
             0 write [nil,3] ok [1,3];1 cas [nil,[3,4]] ok [2,[3,4]];0 read [nil,nil] ok [1,3]  | 1 | [version value]
-            0 write [nil,3] ok [1,3];1 write [nil,3] ok [2,3];0 read [nil,nil] ok [1,3]        | 2 | ignores versions
+            0 write [nil,3] ok [1,3];1 write [nil,3] ok [2,3];0 read [nil,nil] ok [1,3]        | 2 | version 1 after
             """)
     void whatTheCheckIgnoresIsSaidInEveryOutput(String operations, int exit, String words) throws IOException {
         history(operations.split(";", -1));
@@ -482,7 +482,9 @@ class CheckModelsTest {
         check(2, "--max-staleness=2s");
         assertSays("spans 60,000 nanoseconds");
         check(1, "--max-staleness=0s");
-        assertSays("implausible");
+        check(2, "--max-staleness=59990ns");
+        assertSays("are the times in us?");
+        check(0, "--max-staleness=59990ns", "--time-unit=ns");
         check(1, "--measure");
         assertSays("without --time-unit");
         String rows = "process,f,value,start,end\n0,write,1,0,10\n1,read,,60000,60010\n";

@@ -177,16 +177,16 @@ class CheckOwnModelTest {
             Careful   | output | put,a,1,;cas,a,[1 2],false;get,a,,1         | ^1
             Careful   | result | put,a,1,;cas,a,[5 6],false;get,a,,1         | ^0(?!.*warning)
             kv        | result,error | put,a,1,,;cas,a,[1 2],false,;get,a,1,,;cas,a,[1 3],false,timeout | ^1
-            kv        | result,error | put,a,1,,;cas,a,[1 2],false,;get,a,1,,;put,a,3,false,timeout     | ^2
+            kv        | result,error | put,a,1,,;cas,a,[1 2],false,;get,a,1,,;put,a,3,false,timeout     | ^1
             kv        | result,error | put,a,1,,;cas,a,[2 3],false,;cas,a,[1 3],false,timeout;get,a,3,, | ^0
             kv        | result,error | put,a,1,,;cas,a,[1 2],false,mismatch;get,a,1,,                   | ^1
             kv        | result | put,a,1,true;put,a,2,false;get,a,1,true     | ^0
             kv        | result | put,a,1,;cas,a,[1 2],false;get,a,1,         | ^1
             kv        | result | put,a,1,200;get,a,1,200                     | ^65
             kv        | output | put,a,1,;get,a,1,1;get,a,1,                 | ^1.*found nothing
-            mutex     | output | acquire,a,,1;acquire,a,,0                   | ^2.*returned 0
-            mutex     | output | acquire,a,,200;acquire,a,,409;acquire,a,,409 | ^2.*returned 409
-            mutex     | node   | acquire,a,1,n;acquire,a,0,n                 | ^2.*returned 0
+            mutex     | output | acquire,a,,1;acquire,a,,0                   | ^2.*returned "0"
+            mutex     | output | acquire,a,,200;acquire,a,,409;acquire,a,,409 | ^2.*returned "409"
+            mutex     | node   | acquire,a,1,n;acquire,a,0,n                 | ^2.*returned "0"
             mutex     | output | acquire,a,,7;acquire,a,,8                   | ^1(?!.*warning)
             """)
     void theModelDecidesWhatAnOperationMeans(String model, String column, String rows, String pattern)

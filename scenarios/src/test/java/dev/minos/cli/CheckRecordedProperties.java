@@ -242,10 +242,7 @@ class CheckRecordedProperties {
                 Layout.ARRAY, Layout.OWN_EVENTS, Layout.OWN_VALUES, Layout.JSON_ROWS, Layout.CSV, Layout.OWN_CSV)) {
             String said = check(layout, calls, model);
             assertEquals(expected.lines().findFirst(), said.lines().findFirst(), expected + said);
-            assertEquals(
-                    expected.contains("the result of each cas"),
-                    said.contains("the result of each cas"),
-                    expected + said);
+            assertEquals(expected.contains("mean that the cas"), said.contains("mean that the cas"), expected + said);
         }
     }
 

@@ -68,7 +68,7 @@ class CheckSpellingProperties {
             assertTrue(!output.startsWith("0"), text + " " + options + " " + output);
             Matcher option = OPTION.matcher(output);
             // Only the user knows whether a write that says false may have taken effect.
-            if (output.contains("it hides a real violation") || !option.find()) {
+            if (output.contains("mean that the outcome is unknown?") || !option.find()) {
                 break;
             }
             int name = option.group(1) == null ? 3 : 1;
@@ -101,13 +101,13 @@ class CheckSpellingProperties {
             f,value,start,end;put,a,1,2;get,a,5,6 | --json | ^0.*"acknowledgedWrites":1,"constrainingReads":1
             f,value,t0,t1;put,a,11,12;get,a,15,16;get,a,17,18;get,a,soon,20 | -- | ^65(?!.*add --field).*not enough: on line 5
             {:process 1 :type :invoke :f :read};{:process 1 :type :ret :value 1 :err :none} | --field return=type:ret | ^1
-            f,value,start,end,how;put,a,1,2,x;put,b,3,4,y;get,a,5,6,z | -- | ^1(?!.*fail=)
+            f,value,start,end,how;put,a,1,2,x;put,b,3,4,y;get,a,5,6,z | -- | ^2(?!.*fail=).*ignore=how .violated
             test,client,key,value;date,2026-03-04;;verb,data,t0,t1,a,b;,,ms,ms;put,a,1,2;get,b,3,4 | --field f=verb,value=data,start=t0,end=t1 | ^1
             {'process':1,'type':'invoke','f':'cas','from':null,'to':2};{'process':1,'type':'ok','value':false} | --field expected=from,new=to | ^1
             `# run 1;verb,data,t0,t1;put,a,1,2;get,a,3,4` | --field f=verb,value=data,start=t0,end=t1 | ^0
             {'process':1,'type':'invoke','f':'cas','value':[null,2]};{'process':1,'type':'ret','st':'mismatch'} | --field outcome=st | ^1
             {'id':0,'process':1,'type':'invoke','f':'write','value':1};{'id':1,'process':1,'type':'invoke','f':'read'};{'id':1,'process':1,'type':'ok','f':'read','value':1} | -- | ^65.*add --field process=id
-            f,value,start,end;put,a,1,2;get,a,5,6 & start,end,f,value;3,4,put,b | -- | ^2.*With --join the history is invalid
+            f,value,start,end;put,a,1,2;get,a,5,6 & start,end,f,value;3,4,put,b | -- | ^2.*--join .violated
             f,value,start,end;put,a,1,2;get,a,5,6 & start,end,f,value;3,4,put,b | --join | ^1
             f,value,start,end;put,a,1,2 & f,value,start,end;get,a,4,3 | --join | ^65.*part1:2
             f,value,start_ms,end_ms;put,a,1,2 & f,value,start,end;get,a,3,4 | --join | ^65.*another unit
@@ -121,19 +121,19 @@ class CheckSpellingProperties {
             {'f':'txn','value':[['r',1,null]],'start':1,'end':2} | --model multi-register | ^2.*no write
             {'f':'write','value':[['w',1,1]],'output':false,'start':1,'end':2};{'f':'txn','value':[['r',1,1]],'start':3,'end':4} | -- | ^2.*returned false
             {'f':'write','value':[['w',1,1]],'output':'OK','start':1,'end':2};{'f':'txn','value':[['r',1,1]],'start':3,'end':4} | -- | ^0(?!.*warning)
-            f,value,output,start,end;broadcast,1,false,1,2;read,,[1],3,4 | -- | ^2.*returned false
+            f,value,output,start,end;broadcast,1,false,1,2;read,,[1],3,4 | -- | ^2.*returned "false"
             f,value,start,end,code;put,a,1,2,200;put,b,3,4,409;get,b,5,6,200 | --field mismatch=code:409 | ^2.*also matches 'write'
-            f,value,start,end,err;put,a,1,2,;del,,3,4,NoKey;get,,5,6,NoKey | --field absent=err:NoKey | ^2.*delete.*returned false
-            f,value,start,end,error;put,a,1,2,;put,b,3,4,STORED;get,a,5,6, | -- | ^2.*STORED
+            f,value,start,end,err;put,a,1,2,;del,,3,4,NoKey;get,,5,6,NoKey | --field absent=err:NoKey | ^1.*delete false
+            f,value,start,end,error;put,a,1,2,STORED;put,b,3,4,STORED;get,a,5,6, | -- | ^2.*STORED
             f,value,start,end,found;get,,1,2,false;put,a,3,4,false;get,a,5,6,true | --field absent=found:false | ^0(?!.*warning)
-            f,value,start,end,found,error;put,a,1,2,,;get,a,3,4,true,;del,,5,6,false, | --field absent=found:false | ^2.*delete.*returned false
-            f,value,start,end,found,error;put,a,1,2,,;get,a,3,4,true,;del,,5,6,true,;del,,7,8,true, | --field absent=found:false | ^2.*delete.*returned true
+            f,value,start,end,found,error;put,a,1,2,,;get,a,3,4,true,;del,,5,6,false, | --field absent=found:false | ^1.*delete false
+            f,value,start,end,found,error;put,a,1,2,,;get,a,3,4,true,;del,,5,6,true,;del,,7,8,true, | --field absent=found:false | ^1.*delete true
             f,value,start,end,found,error;put,a,1,2,,;get,a,3,4,true,;del,,5,6,,;del,,7,8,false,timeout | --field absent=found:false | ^0(?!.*warning)
-            {'f':'transfer','value':{'from':0,'to':1,'amount':1},'output':false,'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4};{'f':'read','value':[4,6],'start':5,'end':6} | --model bank | ^0.*warning.*returned false
+            {'f':'transfer','value':{'from':0,'to':1,'amount':1},'output':false,'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4};{'f':'read','value':[4,6],'start':5,'end':6} | --model bank --total 10 | ^0.*warning.*returned false
             {'f':'transfer','value':{'from':0,'to':1,'amount':1},'output':false,'start':1,'end':2};{'f':'read','value':[],'start':3,'end':4} | --model bank | ^[^01].*no read returned an account
-            {'f':'transfer','value':{'from':0,'to':1,'amount':1},'output':true,'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4};{'f':'read','value':[4,6],'start':5,'end':6} | --model bank | ^0(?!.*ignores)
-            {'f':'transfer','value':{'from':0,'to':1,'amount':1},'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4};{'f':'read','value':[4,6],'start':5,'end':6} | --model bank | ^0(?!.*ignores)
-            f,value,output,start,end;put,a,,1,2;put,b,b,3,4;get,,b,5,6 | -- | ^2.*ignores the result
+            {'f':'transfer','value':{'from':0,'to':1,'amount':1},'output':true,'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4};{'f':'read','value':[4,6],'start':5,'end':6} | --model bank --total 10 | ^0(?!.*ignores)
+            {'f':'transfer','value':{'from':0,'to':1,'amount':1},'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4};{'f':'read','value':[4,6],'start':5,'end':6} | --model bank --total 10 | ^0(?!.*ignores)
+            f,value,output,start,end;put,a,,1,2;put,b,b,3,4;get,,b,5,6 | -- | ^2.*held before
             f,value,output,start,end;put,a,a,1,2;put,b,b,3,4;get,,b,5,6 | -- | ^0(?!.*warning)
             thread,f,value,start,end;0,put,a,1,2;1,get,a,3,4;1,get,a,5,6 & thread,f,value,start,end;0,put,a,1,2;1,get,a,3,4;1,get,a,5,6 | --json | ^0.*need --join
             {'process':0,'type':'invoke','f':'read','time':1} & {'process':1,'type':'invoke','f':'read','time':'2026-01-01T00:00:00Z'} | --join | ^65.*part1:1.*one form

@@ -54,7 +54,7 @@ public final class Bank {
     /**
      * Finds the anomalies {@code nil-balance}, {@code wrong-total} and {@code negative-value}, at most one for each read.
      * A read without accounts has a wrong total. The result has the detail {@code total}, and {@code not checked} if that is inferred. It warns of an account that is not
-     * in every read, and is unknown if nothing shows that there are accounts.
+     * in every read, and is unknown if nothing shows that there are accounts, or what the total was before the first transfer.
      *
      * @throws MalformedTransactionException if a read returned something other than balances or nil
      */
@@ -72,11 +72,20 @@ public final class Bank {
                 limits,
                 Doubts.Guarantee.BANK,
                 (other, brief) -> decide(other, options, brief));
-        Doubt alone = Doubt.Kind.NOTHING_OBSERVED.ofPass(
-                "there is nothing to check: one read has no total to be compared with; state it with --total");
-        return result.validity() == Validity.VALID && result.operations() == 1 && options.total() == null
-                ? Doubts.raise(alone, result, limits)
-                : result;
+        List<String> total = result.details().get("total");
+        if (result.validity() != Validity.VALID || options.total() != null || total == null) {
+            return result;
+        }
+        String gap = result.operations() == 1
+                ? "there is nothing to check: one read has no total to be compared with"
+                : BankReads.earlyTransfer(history);
+        var answers = List.of(
+                new Doubt.Answer("--total " + total.get(0), Validity.VALID),
+                new Doubt.Answer("--total with the right number", Validity.INVALID));
+        String question = "was the total " + total.get(0) + " at the start?";
+        return gap == null || limits.ignoredDoubts().contains(Doubt.Kind.NOTHING_OBSERVED)
+                ? result
+                : result.withDoubt(new Doubt(Doubt.Kind.NOTHING_OBSERVED, Validity.VALID, gap, question, answers));
     }
 
     private static CheckResult decide(History history, Options options, CheckOptions limits) {

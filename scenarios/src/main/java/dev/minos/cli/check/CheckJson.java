@@ -21,6 +21,7 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -203,7 +204,12 @@ public final class CheckJson {
         json.put("reason", mode.reason());
         Doubt doubt = mode.check().doubt();
         if (doubt != null) {
-            json.put("doubt", doubt.kind().text());
+            json.put("doubt", doubt.kind().text()).put("question", doubt.question());
+            for (Doubt.Answer answer : doubt.answers()) {
+                ObjectNode entry = json.withArrayProperty("answers").addObject();
+                AnomaliesJson.write(entry.put("action", answer.action()), answer.validity(), List.of(), Map.of());
+                entry.retain("action", "valid");
+            }
         }
         String level = mode.result().subject().level();
         if (level != null) {

@@ -2,6 +2,7 @@ package dev.minos.cli.check;
 
 import dev.minos.checker.Anomaly;
 import dev.minos.checker.Counterexample;
+import dev.minos.checker.Doubt;
 import dev.minos.checker.internal.explain.OperationPicture;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.checker.measure.ModeConsistency;
@@ -54,10 +55,18 @@ public record CheckText(PrintWriter out) {
         String name = name(mode.mode());
         long tenths = Math.round(10 * mode.result().size().millis());
         String engines = mode.engines().isEmpty() ? (mode.unknown() ? "no engine" : judged.model()) : mode.engines();
-        printCut("  " + (width == 0 ? "" : name + " ".repeat(width - name.length() + 2)) + word + "  (" + tenths / 10
-                + "." + tenths % 10 + " ms, " + engines + expected + ")");
-        if (mode.unknown()) {
-            printCut("    " + mode.reason());
+        String start = "  " + (width == 0 ? "" : name + " ".repeat(width - name.length() + 2)) + word;
+        Doubt doubt = judged.isOfRun() ? null : mode.check().doubt();
+        if (doubt != null) {
+            printCut(start + ": " + doubt.question());
+            printCut(indented(doubt.text()));
+            doubt.clauses(mode.result().subject().linearizability() ? "linearizable" : "valid")
+                    .forEach(clause -> printCut(indented(clause.replaceFirst("^if so:", "if so: "))));
+        } else {
+            printCut(start + "  (" + tenths / 10 + "." + tenths % 10 + " ms, " + engines + expected + ")");
+            if (mode.unknown()) {
+                printCut("    " + mode.reason());
+            }
         }
         List<Counterexample> found = mode.counterexamples();
         List<Anomaly> anomalies = mode.check().anomalies();

@@ -186,14 +186,18 @@ record ModelJudge(
             result = Doubts.raise(unread, result, fitting);
         }
         Duration bound = asked.maxStaleness();
-        if (bound == null || result.validity() == Validity.UNKNOWN) {
+        if (bound == null || result.validity() != Validity.VALID) {
             return result;
         }
-        String tooShort = result.validity() == Validity.VALID ? TimeScale.tooShort(history, bound) : null;
+        String tooShort = TimeScale.tooShort(history, bound);
         if (tooShort != null) {
             return CheckResult.of(new Verdict.Unknown(tooShort, List.of(), 0));
         }
-        Doubt unit = run == null && asked.reading().timeUnit() == null ? TimeScale.doubt(history) : null;
+        // Rows have no times in nanoseconds unless they state their unit.
+        boolean isStated = run != null
+                || asked.reading().timeUnit() != null
+                || history.origin().isOfRows();
+        Doubt unit = isStated ? null : TimeScale.doubt(history, bound, fitting);
         return unit == null ? result : Doubts.raise(unit, result, fitting);
     }
 

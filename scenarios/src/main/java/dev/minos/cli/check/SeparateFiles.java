@@ -71,14 +71,17 @@ final class SeparateFiles {
         if (joined.isEmpty() || passes != isViolated) {
             return release();
         }
-        String verdict =
-                passes ? "is valid" : joined.stream().anyMatch(JudgedMode::violated) ? "is invalid" : "is unknown";
+        Validity asRead = passes ? Validity.INVALID : Validity.VALID;
+        boolean isRefuted = joined.stream().anyMatch(JudgedMode::violated);
         Doubt doubt = new Doubt(
                 Doubt.Kind.SEPARATE_FILES,
-                passes ? Validity.INVALID : Validity.VALID,
-                files.size()
-                        + " files were checked separately, but may be the clients of one run. With --join the history "
-                        + verdict);
+                asRead,
+                files.size() + " files were checked separately, and each has processes of its own",
+                "are they the clients of one run?",
+                List.of(
+                        new Doubt.Answer(
+                                "--join", passes ? Validity.VALID : isRefuted ? Validity.INVALID : Validity.UNKNOWN),
+                        new Doubt.Answer(Doubt.Kind.SEPARATE_FILES.option(), asRead)));
         return release().stream().map(each -> each.withDoubt(doubt)).toList();
     }
 

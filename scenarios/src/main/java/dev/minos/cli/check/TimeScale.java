@@ -1,19 +1,25 @@
 package dev.minos.cli.check;
 
+import dev.minos.checker.CheckOptions;
+import dev.minos.checker.CheckResult;
 import dev.minos.checker.Doubt;
+import dev.minos.checker.Validity;
+import dev.minos.checker.internal.dispatch.BoundedStaleness;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import java.time.Duration;
+import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Whether the times of a history can support a statement about staleness. */
 final class TimeScale {
-    /** A request over a network takes longer than the first, and a client gives up before the second. */
-    private static final long LEAST_NANOS = 20_000;
+    private static final List<String> UNITS = List.of("ns", "us", "ms", "s");
 
-    private static final long MOST_NANOS = 60_000_000_000L;
+    /** The median request to a working store takes less than this. */
+    private static final double MOST_NANOS = 2e9;
+
     private static final String ADVICE = "; if the times have another unit, state it with --time-unit";
 
     private TimeScale() {}
@@ -29,20 +35,38 @@ final class TimeScale {
                 : "the history spans " + text(span) + ", which is no longer than the bound" + ADVICE;
     }
 
-    /** Times in another unit than was assumed make the bound too loose or too tight. Null if the latencies are plausible. */
-    static @Nullable Doubt doubt(History history) {
+    /**
+     * Checks a pass again in each coarser unit, as long as the latencies stay plausible and the times fit into a long
+     * of nanoseconds, which ends in the year 2262. Null if it passes in all.
+     */
+    static @Nullable Doubt doubt(History history, Duration bound, CheckOptions options) {
         long[] latencies = IntStream.range(0, history.size())
-                .filter(op -> history.outcome(op) == Outcome.OK && history.invokedNanos(op) >= 0)
+                .filter(op -> history.outcome(op) == Outcome.OK)
                 .mapToLong(op -> history.completedNanos(op) - history.invokedNanos(op))
-                .filter(nanos -> nanos > 0)
                 .sorted()
                 .toArray();
-        long median = latencies.length == 0 ? LEAST_NANOS : latencies[latencies.length / 2];
-        String text = "the median latency is " + text(median) + ", which is implausible" + ADVICE;
-        if (median < LEAST_NANOS) {
-            return Doubt.Kind.TIME_UNIT.ofPass(text);
+        long median = latencies.length == 0 ? 0 : latencies[latencies.length / 2];
+        for (int unit = 1; unit < UNITS.size(); unit++) {
+            double factor = Math.pow(1000, unit);
+            if (median * factor > MOST_NANOS || history.invokedNanos(history.size() - 1) * factor > Long.MAX_VALUE) {
+                break;
+            }
+            CheckResult trial =
+                    BoundedStaleness.check(history, bound.dividedBy((long) factor), options.ignoringDoubts());
+            if (trial.validity() != Validity.VALID) {
+                String name = UNITS.get(unit);
+                return new Doubt(
+                        Doubt.Kind.TIME_UNIT,
+                        Validity.VALID,
+                        "the file states no unit, and in " + name + " the median latency is "
+                                + text((long) (median * factor)),
+                        "are the times in " + name + "?",
+                        List.of(
+                                new Doubt.Answer("--time-unit " + name, trial.validity()),
+                                new Doubt.Answer("--time-unit ns", Validity.VALID)));
+            }
         }
-        return median > MOST_NANOS ? Doubt.Kind.TIME_UNIT.ofViolation(text) : null;
+        return null;
     }
 
     private static String text(long nanos) {

@@ -46,28 +46,35 @@ public final class Doubts {
         }
     }
 
-    /** @param finder returns the text of the doubt, or null if there is none */
-    private record Rule(Doubt.Kind kind, Validity about, Function<Question, @Nullable String> finder) {}
+    /** @param finder returns null if there is no doubt */
+    private record Rule(Doubt.Kind kind, Validity about, Function<Question, @Nullable Doubt> finder) {
+        /** For a doubt that only {@code --ignore-doubt} settles; the finder returns its evidence. */
+        static Rule of(Doubt.Kind kind, Validity about, Function<Question, @Nullable String> finder) {
+            return new Rule(kind, about, finder.andThen(text -> text == null ? null : new Doubt(kind, about, text)));
+        }
+    }
 
     private static final List<Rule> RULES = List.of(
-            new Rule(TORN_LINE, INVALID, TornLines::explain),
-            new Rule(OBJECT_IDENTITIES, INVALID, UnusedEvidence::identities),
+            Rule.of(TORN_LINE, INVALID, TornLines::explain),
+            Rule.of(OBJECT_IDENTITIES, INVALID, UnusedEvidence::identities),
             new Rule(FIELDS, INVALID, FileReadings::reverse),
-            new Rule(FIELDS, INVALID, FileReadings::mergedNames),
-            new Rule(FIELDS, INVALID, Vacuity::noValue),
-            new Rule(UNUSED_RESULTS, INVALID, UnusedResults::refusals),
+            Rule.of(FIELDS, INVALID, FileReadings::mergedNames),
+            Rule.of(FIELDS, INVALID, Vacuity::noValue),
+            new Rule(FIELDS, INVALID, Acquittals::find),
+            new Rule(UNUSED_RESULTS, INVALID, Acquittals::ofResultsAlone),
             new Rule(FIELDS, VALID, FileReadings::reverse),
-            new Rule(FIELDS, VALID, FileReadings::unexplained),
+            new Rule(FIELDS, VALID, KeyReadings::ofPass),
+            new Rule(FIELDS, VALID, Acknowledgements::ofFields),
+            Rule.of(FIELDS, VALID, FileReadings::unexplained),
             new Rule(FAILED_OPERATIONS, VALID, FailedOperations::responses),
-            new Rule(FAILED_OPERATIONS, VALID, FailedOperations::acknowledgements),
-            new Rule(FAILED_OPERATIONS, VALID, FailedOperations::withheld),
+            Rule.of(FAILED_OPERATIONS, VALID, FailedOperations::withheld),
             new Rule(UNUSED_RESULTS, VALID, UnusedResults::unexplained),
-            new Rule(UNUSED_RESULTS, VALID, UnusedEvidence::foreignRelease),
-            new Rule(UNUSED_RESULTS, VALID, UnusedEvidence::fallingNumbers),
-            new Rule(TOLERATED_ANOMALIES, VALID, UnusedEvidence::duplicates),
-            new Rule(NOTHING_OBSERVED, VALID, Vacuity::noRead),
-            new Rule(NOTHING_OBSERVED, VALID, Vacuity::noWrite),
-            new Rule(NOTHING_OBSERVED, VALID, Vacuity::noValue));
+            Rule.of(UNUSED_RESULTS, VALID, UnusedEvidence::foreignRelease),
+            Rule.of(UNUSED_RESULTS, VALID, UnusedEvidence::fallingNumbers),
+            Rule.of(TOLERATED_ANOMALIES, VALID, UnusedEvidence::duplicates),
+            Rule.of(NOTHING_OBSERVED, VALID, Vacuity::noRead),
+            Rule.of(NOTHING_OBSERVED, VALID, Vacuity::noWrite),
+            Rule.of(NOTHING_OBSERVED, VALID, Vacuity::noValue));
 
     private Doubts() {}
 
@@ -85,14 +92,14 @@ public final class Doubts {
             Check check) {
         Function<CheckResult, Question> about =
                 result -> new Question(history, options, guarantee, check, result, checking);
-        Question question = about.apply(ClientOrders.decide(about.apply(asRead)));
+        CheckResult stated = about.apply(asRead).withStatedResults(asRead, history, options);
+        Question question = about.apply(ClientOrders.decide(about.apply(stated)));
         for (Rule rule : RULES) {
-            if (rule.about() == question.result.validity()
-                    && !options.ignoredDoubts().contains(rule.kind())) {
-                String text = rule.finder().apply(question);
-                if (text != null) {
-                    return question.result.withDoubt(new Doubt(rule.kind(), rule.about(), text));
-                }
+            Doubt doubt = rule.about() == question.result.validity() && !question.ignores(rule.kind())
+                    ? rule.finder().apply(question)
+                    : null;
+            if (doubt != null) {
+                return question.result.withDoubt(doubt);
             }
         }
         return question.result;

@@ -1,188 +1,251 @@
 package dev.minos.checker.internal.doubt;
 
-import dev.minos.checker.CheckOptions;
+import static dev.minos.checker.Doubt.Kind.FAILED_OPERATIONS;
+
 import dev.minos.checker.CheckResult;
-import dev.minos.checker.Models;
+import dev.minos.checker.Doubt;
 import dev.minos.checker.Validity;
-import dev.minos.checker.Verdict;
-import dev.minos.checker.internal.model.ConfiguredModel;
+import dev.minos.checker.internal.doubt.HistoryFacts.Role;
+import dev.minos.checker.internal.doubt.WordReading.Meaning;
 import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.internal.normal.FailedCas;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
-import dev.minos.history.internal.format.FieldRule;
-import dev.minos.history.internal.guess.Answers;
+import dev.minos.history.internal.column.Ground;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.function.IntPredicate;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Models ignore failed operations, but many tests record a response such as "empty" as a failure, or as an error without an
- * outcome. This checks a valid history again with such operations as responses.
+ * Models ignore failed operations, but many tests record a response such as "not found" as an error. An error is a fault if
+ * writes share it, or if the history reports absence in another way and a key outlives it. This checks a pass again with
+ * every other error as a response.
  */
 final class FailedOperations {
-    private static final Pattern DIFFERENT = Pattern.compile("(?i)mismatch|precondition|(cas|compare).?fail");
+    private final Question question;
+    private final History history;
+    private final HistoryFacts evidence;
+    private final BitSet unsuccessful;
+    private final List<WordReading> readings = new ArrayList<>();
 
-    /** A single word that does not say that something went wrong, or an HTTP status of success. */
-    private static final Pattern RESPONSE =
-            Pattern.compile("(?i)(?!.*(err|exception|fail|unknown|eof|reset|crash|true))[a-z_]{1,20}|2\\d\\d");
-
-    /** A rule would take these errors for flags, or spell them differently. */
-    private static final String NO_PLAIN_TEXT = "true|false|\\s*|[\\[{](?!:).*";
-
-    private static final Set<String> WRITES = Set.of(Operation.WRITE, "enqueue");
-
-    private FailedOperations() {}
-
-    /** Reads and dequeues that may have found nothing, and compare-and-sets that may have seen another value. */
-    static @Nullable String responses(Question question) {
-        History history = question.history;
-        CheckOptions options = question.options;
-        boolean triesAnyRead = history.origin().isHomeMade()
-                && (Models.register(options.model()) || options.model().name().matches("kv-append|queue"));
-        Set<String> ofWrites = question.unsuccessful()
-                .filter(op -> triesAnyRead && WRITES.contains(history.f(op)))
-                .mapToObj(op -> failure(history, op))
-                .collect(Collectors.toSet());
-        return tried(
-                question,
-                op -> mayObserve(history, op, options)
-                        || (triesAnyRead
-                                && isUnexplainedRead(history, op)
-                                && !ofWrites.contains(failure(history, op))));
+    private FailedOperations(Question question, BitSet unsuccessful) {
+        this.question = question;
+        this.history = question.history;
+        this.evidence = question.evidence();
+        this.unsuccessful = unsuccessful;
     }
 
-    /** Indeterminate writes whose error may be a response such as {@code STORED}. */
-    static @Nullable String acknowledgements(Question question) {
+    static @Nullable Doubt responses(Question question) {
         History history = question.history;
-        return !history.origin().isHomeMade()
-                ? null
-                : tried(question, op -> {
-                    String error = history.outcome(op) == Outcome.INFO ? history.error(op) : null;
-                    return error != null
-                            && history.f(op).equals(Operation.WRITE)
-                            && !Answers.isFault(error)
-                            && RESPONSE.matcher(error).matches();
-                });
-    }
-
-    /** A cas that fails with a mismatch, or for no stated reason, has usually seen the state. */
-    static @Nullable String withheld(Question question) {
-        History history = question.history;
-        for (int op = 0; question.hasOwnModel() && op < history.size(); op++) {
-            if (history.outcome(op) == Outcome.FAIL
-                    && history.f(op).equals(Operation.CAS)
-                    && (history.refused(op) || history.error(op) == null)
-                    && isWithheld(question, op)) {
-                return "the model " + question.options.model().name() + " does not get failed operations, such as "
-                        + UnusedEvidence.name(history, op) + "; override constrains to check what they saw";
+        for (int op = 0; op < history.size(); op++) {
+            if (isOpen(history, op)) {
+                BitSet all =
+                        question.evidence().where(any -> history.outcome(any) != Outcome.OK && !history.refused(any));
+                return new FailedOperations(question, all).find();
             }
         }
         return null;
+    }
+
+    /** A stated {@code info} and a rule are settled. A {@code fail} only says that there was no effect. */
+    private static boolean isOpen(History history, int op) {
+        Outcome outcome = history.outcome(op);
+        return outcome != Outcome.OK
+                && !history.refused(op)
+                && history.ended(op) != History.NEVER
+                && (outcome == Outcome.INFO
+                        ? history.ground(op) == Ground.ASSUMED
+                        : !history.ground(op).isRuled());
+    }
+
+    private @Nullable Doubt find() {
+        BitSet described = new BitSet();
+        for (FieldWords field : FieldWords.ofResponses(history)) {
+            // A field explains failures if successful operations have other words in it, and only few.
+            var ofSuccesses = field.byWord(history, 2).keySet();
+            BitSet ops = HistoryFacts.among(
+                    unsuccessful,
+                    op -> !ofSuccesses.isEmpty() && !field.at(op).isEmpty() && !ofSuccesses.contains(field.at(op)));
+            suppose(field, ops);
+            described.or(ops);
+        }
+        suppose(
+                new FieldWords("error", false, history::error),
+                HistoryFacts.among(unsuccessful, op -> history.error(op) != null || !described.get(op)));
+        for (WordReading reading : question.hasOwnModel() ? readings : List.<WordReading>of()) {
+            if (reading.meaning() == Meaning.MISMATCH) {
+                return FAILED_OPERATIONS.ofPass(withheld(question, reading.ops().nextSetBit(0)));
+            }
+        }
+        if (readings.isEmpty()) {
+            return null;
+        }
+        CheckResult together =
+                question.check(history.rewritten(columns -> readings.forEach(one -> one.apply(columns))));
+        if (together.validity() == Validity.VALID) {
+            return secondMismatch();
+        }
+        // The question is about one error, if possible one that is enough by itself.
+        BitSet cited = evidence.cited(together);
+        readings.sort(Comparator.comparing(one -> !one.ops().intersects(cited)));
+        for (WordReading reading :
+                readings.subList(0, readings.size() == 1 ? 0 : Math.min(readings.size(), FieldWords.MOST_WORDS))) {
+            Doubt doubt = reading.ofPass(FAILED_OPERATIONS, asRead(reading));
+            if (doubt != null) {
+                return doubt;
+            }
+        }
+        WordReading first = readings.get(0);
+        Validity then = readings.size() == 1 ? together.validity() : Validity.UNKNOWN;
+        return first.ask(FAILED_OPERATIONS, together, then, first.denial(FAILED_OPERATIONS, asRead(first)));
+    }
+
+    private void suppose(FieldWords field, BitSet ops) {
+        Collection<BitSet> groups = ErrorShapes.groups(history, field, ops, FieldWords.MOST_WORDS);
+        BitSet faults = new BitSet();
+        for (BitSet group : groups) {
+            String word = field.at(group.nextSetBit(0));
+            if (field.saysTimeout(group.nextSetBit(0))) {
+                faults.or(group);
+            } else if (group.stream().anyMatch(op -> showsFault(op, word))) {
+                faults.or(group);
+                add(field, unacknowledged(group), Meaning.OK);
+            }
+        }
+        // One fault may name a different node each time.
+        BitSet outlived = new BitSet();
+        for (BitSet alike : ErrorShapes.groups(history, field, HistoryFacts.among(ops, op -> !faults.get(op)), 1)) {
+            outlived.or(evidence.has(alike, Role.QUERY) && isTransient(alike, faults) ? alike : new BitSet());
+        }
+        for (BitSet group : groups) {
+            String word = field.at(group.nextSetBit(0));
+            BitSet open = HistoryFacts.among(group, op -> !faults.get(op) && isOpen(history, op) && isTried(op));
+            // Without an error, a cas and a read may fail for different reasons.
+            boolean findsNothing = evidence.has(open, Role.QUERY) || evidence.has(open, Role.DELETE);
+            BitSet mismatches =
+                    HistoryFacts.among(open, op -> evidence.role(op) == Role.CAS && (word.isEmpty() || !findsNothing));
+            open.andNot(mismatches);
+            add(field, mismatches, Meaning.MISMATCH);
+            open.andNot(outlived);
+            add(field, open, Meaning.ABSENT);
+        }
+    }
+
+    private void add(FieldWords field, BitSet ops, Meaning meaning) {
+        if (!ops.isEmpty()) {
+            boolean isFlag = ops.stream().allMatch(op -> field.at(op).isEmpty() && history.ground(op) == Ground.FLAG);
+            readings.add(new WordReading(question, isFlag ? FieldWords.FALSE_OUTCOME : field, ops, meaning));
+        }
+    }
+
+    private boolean isTried(int op) {
+        if (question.hasOwnModel()) {
+            return isWithheld(question, op);
+        }
+        FailedCas stated = question.options.failedCas();
+        return evidence.role(op) != Role.CAS || history.outcome(op) == Outcome.INFO || stated == FailedCas.MISMATCH;
+    }
+
+    /** An operation without any completion shows nothing about the words of the others. */
+    private boolean showsFault(int op, String word) {
+        Role role = evidence.role(op);
+        boolean isStatedInfo = history.outcome(op) == Outcome.INFO && !isOpen(history, op);
+        return (role == Role.WRITE || (role != Role.QUERY && isStatedInfo))
+                && (!word.isEmpty() || history.origin().isOfRows() || history.ended(op) != History.NEVER);
+    }
+
+    /** The writes among these, if several have the word in place of an outcome and no write was acknowledged. */
+    private BitSet unacknowledged(BitSet group) {
+        BitSet writes = HistoryFacts.among(
+                group,
+                op -> isOpen(history, op) && history.outcome(op) == Outcome.INFO && evidence.role(op) == Role.WRITE);
+        boolean isConstant = writes.cardinality() > 1
+                && IntStream.range(0, history.size())
+                        .noneMatch(op -> history.outcome(op) == Outcome.OK && evidence.role(op) == Role.WRITE);
+        return isConstant ? writes : new BitSet();
+    }
+
+    /**
+     * Whether the history reports keys that were never written in another way, with nil or another error, and a key is read
+     * again after one of these errors without having been overwritten.
+     */
+    private boolean isTransient(BitSet failed, BitSet faults) {
+        BitSet written = new BitSet();
+        BitSet deleted = new BitSet();
+        BitSet failing = new BitSet();
+        boolean readsNil = false;
+        boolean hasOtherError = false;
+        boolean isOfNewKey = false;
+        boolean recovers = false;
+        for (int op = 0; op < history.size(); op++) {
+            int key = history.key(op) + 1;
+            boolean isOk = history.outcome(op) == Outcome.OK;
+            boolean isQuery = evidence.role(op) == Role.QUERY;
+            if (failed.get(op)) {
+                failing.set(key);
+                isOfNewKey |= !written.get(key);
+            } else if (isQuery) {
+                readsNil |= isOk && !deleted.get(key) && evidence.findsNothing(op);
+                hasOtherError |= !written.get(key) && isOpen(history, op) && !faults.get(op);
+                recovers = recovers || (failing.get(key) && evidence.returnsData(op));
+            } else if (history.outcome(op) != Outcome.FAIL) {
+                written.set(key);
+                deleted.set(key, deleted.get(key) || evidence.role(op) == Role.DELETE);
+                failing.set(key, failing.get(key) && !history.f(op).equals(Operation.WRITE));
+            }
+        }
+        return recovers && (readsNil || (hasOtherError && !isOfNewKey));
+    }
+
+    /** If compare-and-sets are refused in just two ways, one of them may say that the key is absent. */
+    private @Nullable Doubt secondMismatch() {
+        List<WordReading> ways = readings.stream()
+                .filter(one -> one.meaning() == Meaning.MISMATCH && !one.field().isUnused())
+                .sorted(Comparator.comparingInt(one -> one.ops().cardinality()))
+                .toList();
+        if (ways.isEmpty() || ways.size() + (evidence.where(history::refused).isEmpty() ? 0 : 1) != 2) {
+            return null;
+        }
+        List<@Nullable Doubt> doubts = ways.stream()
+                .map(way -> way.as(Meaning.ABSENT).ofPass(FAILED_OPERATIONS, Meaning.MISMATCH))
+                .toList();
+        return doubts.stream().anyMatch(Objects::isNull) ? null : doubts.get(0);
+    }
+
+    /** For a read, a definite failure and an unknown outcome are the same. */
+    private Meaning asRead(WordReading reading) {
+        return reading.ops().stream()
+                        .anyMatch(op -> history.outcome(op) == Outcome.INFO
+                                && !history.f(op).equals(Operation.READ))
+                ? Meaning.INFO
+                : Meaning.FAIL;
+    }
+
+    /** A model of the user's own may not get a cas that has seen the state. */
+    static @Nullable String withheld(Question question) {
+        History history = question.history;
+        for (int op = 0; question.hasOwnModel() && op < history.size(); op++) {
+            if (history.refused(op) && isWithheld(question, op)) {
+                return withheld(question, op);
+            }
+        }
+        return null;
+    }
+
+    private static String withheld(Question question, int op) {
+        return "the model " + question.options.model().name() + " does not get failed operations, such as "
+                + question.evidence().name(op) + "; override constrains to check what they saw";
     }
 
     private static boolean isWithheld(Question question, int op) {
         Operation given = new ModelInput(question.options.model(), question.history).get(op);
         return given.outcome() == Outcome.INFO
                 || (given.outcome() == Outcome.FAIL && !question.options.model().constrains(given));
-    }
-
-    private static @Nullable String tried(Question question, IntPredicate mayBeResponse) {
-        History history = question.history;
-        ConfiguredModel<?> model = question.model();
-        if (model == null || Models.invariant(model)) {
-            return null;
-        }
-        IntPredicate suspect =
-                op -> history.outcome(op) != Outcome.OK && !history.refused(op) && mayBeResponse.test(op);
-        int[] suspects = question.unsuccessful()
-                .filter(suspect)
-                .filter(op -> model.isBuiltIn() || isWithheld(question, op))
-                .toArray();
-        if (suspects.length == 0) {
-            return null;
-        } else if (!model.isBuiltIn()) {
-            // The trial would rewrite the history in the terms of the built-in models.
-            return text(history, history.operation(suspects[0]), "may be invalid");
-        }
-        List<Operation> all =
-                IntStream.range(0, history.size()).mapToObj(history::operation).toList();
-        CheckResult trial =
-                question.check(Rewrites.withObserving(all, op -> suspect.test(op) ? history.ended(op) : History.NEVER));
-        // In a rewritten history, the process is the number of the operation.
-        int shown = trial.verdict() instanceof Verdict.Violated violated
-                ? violated.counterexample().operations().stream()
-                        .mapToInt(Operation::process)
-                        .filter(suspect)
-                        .reduce(suspects[0], (first, last) -> last)
-                : suspects[0];
-        return trial.validity() == Validity.VALID
-                ? null
-                : text(history, all.get(shown), Question.words(trial.validity()));
-    }
-
-    private static boolean isUnexplainedRead(History history, int op) {
-        String error = history.error(op);
-        boolean isOpenDequeue = history.f(op).equals("dequeue") && history.outcome(op) == Outcome.INFO;
-        return (history.f(op).equals(Operation.READ) || isOpenDequeue)
-                && (error == null ? history.outcome(op) == Outcome.FAIL : !Answers.isFault(error));
-    }
-
-    private static String failure(History history, int op) {
-        return Objects.requireNonNullElse(history.error(op), history.outcome(op).name());
-    }
-
-    private static boolean mayObserve(History history, int op, CheckOptions options) {
-        String error = history.error(op);
-        boolean failed = history.outcome(op) == Outcome.FAIL;
-        // An indeterminate dequeue, like a read, counts only if its error says that nothing was there.
-        return switch (!failed && history.f(op).equals("dequeue") ? Operation.READ : history.f(op)) {
-            case "dequeue" ->
-                error == null
-                        || Answers.isAbsence(error)
-                        || !(Answers.isFault(error) || error.matches("(?is).*exception.*"));
-            case Operation.READ -> error != null && Answers.isAbsence(error) && !Answers.isFault(error);
-            case Operation.CAS ->
-                (!failed || options.failedCas() == FailedCas.MISMATCH)
-                        && error != null
-                        && DIFFERENT.matcher(error).find();
-            default -> false;
-        };
-    }
-
-    private static String text(History history, Operation failed, String verdict) {
-        String consequence = switch (failed.f()) {
-            case Operation.CAS ->
-                "saw another value, the history " + verdict + "; "
-                        + (failed.outcome() == Outcome.FAIL
-                                ? "use --failed-cas observe"
-                                : "record them as :fail with the error mismatch" + option(history, "mismatch", failed));
-            case Operation.READ ->
-                "found nothing, the history " + verdict + "; record them as :ok with nil"
-                        + option(history, "absent", failed);
-            case Operation.WRITE ->
-                "were acknowledged, the history " + verdict + "; record them as :ok" + option(history, "ok", failed);
-            default ->
-                "found the queue empty, the history " + verdict + "; record them as :ok with nil"
-                        + option(history, "absent", failed);
-        };
-        return "the check ignores failed operations, such as the " + failed.f() + " at index " + failed.index()
-                + (failed.error() == null ? "" : " (" + failed.error() + ")") + ". If they " + consequence;
-    }
-
-    private static String option(History history, String meaning, Operation failed) {
-        String error = failed.error();
-        return history.origin().file() == null
-                        || error == null
-                        || !FieldRule.isPrintable(error)
-                        || error.matches(NO_PLAIN_TEXT)
-                ? ""
-                : ", or use " + FieldRule.option(List.of(meaning + "=error:" + error.strip()));
     }
 }

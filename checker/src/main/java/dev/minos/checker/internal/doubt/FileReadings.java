@@ -1,23 +1,21 @@
 package dev.minos.checker.internal.doubt;
 
+import static dev.minos.checker.Doubt.Kind.FIELDS;
+
+import dev.minos.checker.CheckResult;
+import dev.minos.checker.Doubt;
 import dev.minos.checker.Validity;
 import dev.minos.checker.internal.model.ModelInput;
-import dev.minos.history.HistoryFormatException;
 import dev.minos.history.internal.column.Origin;
-import dev.minos.history.internal.column.Origin.Basis;
-import dev.minos.history.internal.column.Origin.Reading;
+import dev.minos.history.internal.column.Origin.Layout;
 import dev.minos.history.internal.format.FieldRule;
 import java.io.IOException;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the file of a history again, with the rules of {@code --field} that would use what it leaves out. */
+/** Checks the file of a history again with other layouts: its named processes, its times, or its results elsewhere. */
 final class FileReadings {
-    private static final int MOST_COMBINED = 6;
-
     private FileReadings() {}
 
     static @Nullable String unexplained(Question question) {
@@ -29,74 +27,43 @@ final class FileReadings {
         return question.hasOwnModel() ? new ModelInput(question.options.model(), question.history).mergedNames() : null;
     }
 
-    /** Names the fewest readings that reverse the verdict. One piece of evidence convicts, but an acquittal may need several. */
-    static @Nullable String reverse(Question question) {
+    /** One layout can convict, but an acquittal may need them all. */
+    static @Nullable Doubt reverse(Question question) {
         Origin.File file = question.history.origin().file();
-        if (file == null) {
-            return null;
-        }
-        try {
-            List<Reading> readings = file.readings(question.isViolated()).stream()
-                    .filter(reading -> reading.basis() != Basis.CONVENTION || !question.hasOwnModel())
-                    .toList();
-            for (Reading reading : readings) {
-                String text = tried(question, file, List.of(reading));
-                if (text != null) {
-                    return text;
-                }
+        List<Layout> layouts = file == null ? List.of() : file.layouts();
+        List<String> all = new ArrayList<>();
+        for (Layout layout : layouts) {
+            Doubt doubt = tried(question, layout, layout.rules());
+            if (doubt != null) {
+                return doubt;
             }
-            for (List<Reading> several : question.isViolated() ? combinations(readings) : List.<List<Reading>>of()) {
-                String text = question.hasTimeToSpare() ? tried(question, file, several) : null;
-                if (text != null) {
-                    return text;
-                }
-            }
-            return null;
-        } catch (IOException | OutOfMemoryError e) {
-            return question.isViolated()
-                    ? null
-                    : "the file could not be read again with its ignored fields (" + e + ")";
+            all.addAll(layout.rules());
         }
+        return layouts.size() > 1 && question.isViolated() ? tried(question, layouts.get(0), all) : null;
     }
 
-    private static List<List<Reading>> combinations(List<Reading> readings) {
-        int count = Math.min(readings.size(), MOST_COMBINED);
-        return IntStream.range(1, 1 << count)
-                .filter(subset -> Integer.bitCount(subset) > 1)
-                .boxed()
-                .sorted(Comparator.comparing(Integer::bitCount))
-                .map(subset -> IntStream.range(0, count)
-                        .filter(i -> ((subset >> i) & 1) == 1)
-                        .mapToObj(readings::get)
-                        .toList())
-                .toList();
-    }
-
-    private static @Nullable String tried(Question question, Origin.File file, List<Reading> readings)
-            throws IOException {
-        List<String> rules = readings.stream()
-                .flatMap(one -> one.rules().stream())
-                .distinct()
-                .toList();
-        String ignored = "the check ignores "
-                + readings.stream().map(Reading::subject).distinct().collect(Collectors.joining(", and "));
+    private static @Nullable Doubt tried(Question question, Layout layout, List<String> rules) {
+        Origin.File file = question.history.origin().file();
+        Question other;
         try {
-            Question other = question.about(file.read(rules));
-            String with = ignored + ". With " + FieldRule.option(rules) + " the history ";
-            if (!question.isViolated()) {
-                // A pass is in doubt until the other reading passes too.
-                Validity validity = ClientOrders.decide(other).validity();
-                return validity == Validity.VALID ? null : with + Question.words(validity);
-            }
-            String caution = ", but if that guess is wrong, it hides a real violation";
-            if (other.result.validity() == Validity.VALID) {
-                return with + "is valid" + caution;
-            }
-            return other.isViolated() && UnusedResults.refusals(other) != null ? with + "may be valid" + caution : null;
-        } catch (HistoryFormatException | IllegalArgumentException unfit) {
-            return question.isViolated() || readings.get(0).basis() != Basis.STATED
+            other = file == null ? question : question.about(file.read(rules));
+        } catch (IOException | IllegalArgumentException | OutOfMemoryError unfit) {
+            return question.isViolated() || !layout.isStated()
                     ? null
-                    : ignored + ", and the file cannot be checked with " + FieldRule.option(rules);
+                    : FIELDS.ofPass(
+                            layout.evidence() + ", and the file cannot be checked with " + FieldRule.option(rules));
         }
+        CheckResult result = question.isViolated() ? other.result : ClientOrders.decide(other);
+        boolean reverses = question.isViolated()
+                ? result.validity() == Validity.VALID || (other.isViolated() && Acquittals.find(other) != null)
+                : result.validity() != Validity.VALID;
+        if (!reverses) {
+            return null;
+        }
+        boolean isSettled = rules.equals(layout.rules()) && result.validity() != question.result.validity();
+        var yes = new Doubt.Answer(FieldRule.option(layout.rules()), isSettled ? result.validity() : Validity.UNKNOWN);
+        Question violated = question.isViolated() ? question : other;
+        String cited = violated.evidence().cite(violated.result, op -> "");
+        return question.ask(FIELDS, layout.question(), layout.evidence() + "; " + cited, yes, FIELDS.option());
     }
 }

@@ -2,17 +2,16 @@ package dev.minos.checker.internal.doubt;
 
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
+import dev.minos.checker.Doubt;
 import dev.minos.checker.Engine;
 import dev.minos.checker.Model;
 import dev.minos.checker.Validity;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.history.History;
-import dev.minos.history.Outcome;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A history with its verdict as read, and the means to check it again in another reading. One thread. */
@@ -30,7 +29,7 @@ final class Question {
     private final Doubts.Check check;
     private final Duration checking;
     private final long startNanos = System.nanoTime();
-    private int @Nullable [] unsuccessful;
+    private @Nullable HistoryFacts evidence;
 
     Question(
             History history,
@@ -51,18 +50,13 @@ final class Question {
         return result.validity() == Validity.INVALID;
     }
 
-    /** The operations that are not ok. Several rules look only at these, and most histories have few. */
-    IntStream unsuccessful() {
-        if (unsuccessful == null) {
-            IntStream.Builder found = IntStream.builder();
-            for (int op = 0; op < history.size(); op++) {
-                if (history.outcome(op) != Outcome.OK) {
-                    found.add(op);
-                }
-            }
-            unsuccessful = found.build().toArray();
-        }
-        return IntStream.of(unsuccessful);
+    boolean ignores(Doubt.Kind kind) {
+        return options.ignoredDoubts().contains(kind);
+    }
+
+    HistoryFacts evidence() {
+        evidence = evidence == null ? new HistoryFacts(history, model()) : evidence;
+        return evidence;
     }
 
     /** Null for transactions. */
@@ -77,24 +71,34 @@ final class Question {
         return model != null && !model.isBuiltIn();
     }
 
-    /** Whether trials that are merely thorough should still be made. */
-    boolean hasTimeToSpare() {
-        return System.nanoTime() - startNanos < LEAST.toNanos();
-    }
-
     /** Options for one trial, which raises no doubts of its own and needs no minimal counterexample. */
     CheckOptions brief() {
         Duration left = options.timeout().minusNanos(System.nanoTime() - startNanos);
         Duration wanted = isViolated() ? Collections.max(List.of(LEAST, checking.multipliedBy(FACTOR))) : left;
         Duration limit = Collections.max(List.of(Collections.min(List.of(left, wanted)), Duration.ofMillis(1)));
-        return options.ignoringDoubts()
-                .withEngine(Engine.AUTO)
-                .withGracePeriod(Duration.ZERO)
-                .withTimeout(limit);
+        // What an invariant only tolerates speaks against a pass in another reading too.
+        CheckOptions quiet = isViolated()
+                ? options.ignoringDoubts()
+                : options.ignoring(Doubt.Kind.ofReading()).ignoring(Doubt.Kind.NOTHING_OBSERVED);
+        return quiet.withEngine(Engine.AUTO).withGracePeriod(Duration.ZERO).withTimeout(limit);
     }
 
+    /** A reading that does not fit the model is unknown, because the user's file is not to blame for it. */
     CheckResult check(History other) {
-        return check.apply(other, brief());
+        try {
+            return withStatedResults(check.apply(other, brief()), other, brief());
+        } catch (IllegalArgumentException | OutOfMemoryError unfit) {
+            return CheckResult.unknown(unfit.toString());
+        }
+    }
+
+    /** Checks a pass again if the fast engines have left out results whose meaning the user has stated. */
+    CheckResult withStatedResults(CheckResult plain, History read, CheckOptions limits) {
+        Model<?> exact = plain.validity() == Validity.VALID ? UnusedResults.withStatedResults(this) : null;
+        CheckResult checked = exact == null
+                ? plain
+                : check.apply(read, limits.withEngine(Engine.AUTO).withModel(exact));
+        return checked.validity() == Validity.VALID ? plain : checked;
     }
 
     /** The same question about another reading of the history. */
@@ -108,15 +112,22 @@ final class Question {
 
     /** The result with the user's own limits, for a result that is shown. */
     CheckResult explain(History other) {
-        return check.apply(other, options);
+        return withStatedResults(check.apply(other, options), other, options);
     }
 
-    Validity check(Model<?> other) {
-        return check.apply(history, brief().withModel(other)).validity();
+    CheckResult check(Model<?> other) {
+        return check.apply(history, brief().withModel(other));
     }
 
-    /** Words for a verdict that fit after "the history". */
-    static String words(Validity validity) {
-        return validity == Validity.UNKNOWN ? "could not be decided" : "is " + validity.text();
+    /** A doubt about the verdict as read. The other verdict follows if the answer is yes. */
+    Doubt ask(Doubt.Kind kind, String question, String evidence, Doubt.Answer yes, String no) {
+        Validity asRead = result.validity();
+        boolean isVacuous = !isViolated() && Vacuity.noRead(this) != null;
+        return new Doubt(
+                kind,
+                asRead,
+                evidence,
+                question,
+                List.of(yes, new Doubt.Answer(no, isVacuous ? Validity.UNKNOWN : asRead)));
     }
 }

@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -27,20 +26,11 @@ public final class Rewrites {
 
     /** With the outcome of some operations unknown. */
     public static History withIndeterminate(List<Operation> operations, Predicate<Operation> which) {
-        return rewrite(operations, which, op -> History.NEVER, value -> value);
-    }
-
-    /**
-     * With some failures as observations: a cas saw another value, and any other operation returned nil.
-     *
-     * @param observedAt for the number of such a failure, the position of its response; else {@link History#NEVER}
-     */
-    static History withObserving(List<Operation> operations, IntUnaryOperator observedAt) {
-        return rewrite(operations, op -> false, observedAt, value -> value);
+        return rewrite(operations, which, value -> value);
     }
 
     public static History withOneNumberType(List<Operation> operations) {
-        return rewrite(operations, op -> false, op -> History.NEVER, Rewrites::oneNumberType);
+        return rewrite(operations, op -> false, Rewrites::oneNumberType);
     }
 
     /** The same value for 7, 7.0 and "7", also inside collections. */
@@ -67,18 +57,13 @@ public final class Rewrites {
 
     /** Each operation gets a process of its own: no built-in model looks at it, and none may go on after an info. */
     private static History rewrite(
-            List<Operation> operations,
-            Predicate<Operation> indeterminate,
-            IntUnaryOperator observedAt,
-            UnaryOperator<@Nullable Object> values) {
+            List<Operation> operations, Predicate<Operation> indeterminate, UnaryOperator<@Nullable Object> values) {
         long[] events = new long[2 * operations.size()];
         int count = 0;
         for (int i = 0; i < operations.size(); i++) {
             Operation op = operations.get(i);
             events[count++] = (long) op.invoked() << 32 | i;
-            if (observedAt.applyAsInt(i) != History.NEVER) {
-                events[count++] = (long) observedAt.applyAsInt(i) << 32 | i;
-            } else if (op.outcome() != Outcome.INFO && !indeterminate.test(op)) {
+            if (op.outcome() != Outcome.INFO && !indeterminate.test(op)) {
                 events[count++] = (long) op.completed() << 32 | i;
             }
         }
@@ -89,9 +74,7 @@ public final class Rewrites {
             Operation op = operations.get(process);
             boolean ends = (int) (events[at] >>> 32) != op.invoked();
             to.at(ends ? op.completedNanos() : op.invokedNanos());
-            if (ends && observedAt.applyAsInt(process) != History.NEVER) {
-                to.ok(process, op.f().equals(Operation.CAS) ? Boolean.FALSE : null);
-            } else if (ends) {
+            if (ends) {
                 complete(to, process, op, values);
             } else if (op.f().equals(Operation.CAS)) {
                 to.invokeCas(process, op.key(), values.apply(op.expected()), values.apply(op.argument()));

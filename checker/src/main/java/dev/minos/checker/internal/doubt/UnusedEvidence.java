@@ -4,11 +4,11 @@ import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.MutexModel;
 import dev.minos.checker.internal.model.RegisterModel;
 import dev.minos.checker.internal.model.Responses;
-import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
@@ -60,10 +60,29 @@ final class UnusedEvidence {
 
     static @Nullable String fallingNumbers(Question question) {
         History history = question.history;
-        String found = isOf(question, MutexModel.class)
-                ? falling(history, "fencing token", op -> token(history, op))
-                : isOf(question, RegisterModel.class) ? falling(history, "version", history::version) : null;
-        return found == null ? null : found + OWN_MODEL;
+        boolean isLock = isOf(question, MutexModel.class);
+        IntToLongFunction number = isLock ? op -> token(history, op) : history::version;
+        List<int[]> falls = isLock || isOf(question, RegisterModel.class) ? falls(history, number) : List.of();
+        if (falls.isEmpty() || (isLock && areNoTokens(history, falls.size()))) {
+            return null;
+        }
+        int[] fall = falls.get(0);
+        return question.evidence().name(fall[1]) + " returned the " + (isLock ? "fencing token " : "version ")
+                + number.applyAsLong(fall[1]) + " after " + question.evidence().name(fall[0]) + " had returned "
+                + number.applyAsLong(fall[0]) + OWN_MODEL;
+    }
+
+    /** A constant result is an acknowledgement, and many that neither repeat nor mostly rise are identifiers. */
+    private static boolean areNoTokens(History history, int falls) {
+        long[] results = IntStream.range(0, history.size())
+                .filter(op -> history.values().get(history.result(op)) instanceof Long && token(history, op) >= 0)
+                .mapToLong(op -> token(history, op))
+                .toArray();
+        long distinct = Arrays.stream(results).distinct().count();
+        return distinct == 1
+                || (distinct == results.length
+                        && distinct >= FieldWords.MOST_WORDS
+                        && (long) FieldWords.MOST_WORDS * falls > distinct);
     }
 
     private static boolean isOf(Question question, Class<?> object) {
@@ -88,9 +107,8 @@ final class UnusedEvidence {
             } else if (holders.remove(history.process(op)) == null && history.outcome(op) == Outcome.OK) {
                 for (int acquire : holders.values()) {
                     if (history.completed(acquire) < history.invoked(op)) {
-                        return "the check ignores who owns a lock, but " + name(history, op)
-                                + " succeeded while another process held it, after " + name(history, acquire)
-                                + OWN_MODEL;
+                        return question.evidence().name(op) + " succeeded while another process held the lock, after "
+                                + question.evidence().name(acquire) + OWN_MODEL;
                     }
                 }
             }
@@ -108,8 +126,9 @@ final class UnusedEvidence {
         return !history.f(op).equals("acquire") ? -1 : result instanceof Long token ? token : history.version(op);
     }
 
-    /** Finds a number below that of an earlier operation, or a token that repeats. A delete may reset the numbers. */
-    static @Nullable String falling(History history, String noun, IntToLongFunction number) {
+    /** The pairs of operations whose numbers fall, or whose tokens repeat. A delete may reset the numbers. */
+    static List<int[]> falls(History history, IntToLongFunction number) {
+        List<int[]> falls = new ArrayList<>();
         int[] highest = new int[history.keys().size() + 1];
         Arrays.fill(highest, -1);
         BitSet deleted = new BitSet();
@@ -137,19 +156,14 @@ final class UnusedEvidence {
             int before = highest[history.key(op) + 1];
             long earlier = before < 0 ? 0 : number.applyAsLong(before);
             if (now < earlier || (now == earlier && now > 0 && isToken && !echoes(history, op))) {
-                return "the check ignores " + noun + "s, but " + name(history, op) + " returned " + now + " after "
-                        + name(history, before) + " had returned " + earlier;
+                falls.add(new int[] {before, op});
             }
         }
-        return null;
+        return falls;
     }
 
     /** A result that repeats the argument may be a token, as in a row, but also the owner or the length of a lease. */
     private static boolean echoes(History history, int op) {
         return history.result(op) != Values.NULL && history.result(op) == history.argument(op);
-    }
-
-    static String name(History history, int op) {
-        return Phrases.operation(history.operation(op)) + " (index " + history.index(op) + ")";
     }
 }

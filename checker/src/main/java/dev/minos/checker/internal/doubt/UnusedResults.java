@@ -1,5 +1,10 @@
 package dev.minos.checker.internal.doubt;
 
+import static dev.minos.checker.Doubt.Kind.UNUSED_RESULTS;
+
+import dev.minos.checker.CheckResult;
+import dev.minos.checker.Doubt;
+import dev.minos.checker.Model;
 import dev.minos.checker.Validity;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.CounterModel;
@@ -13,59 +18,54 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
-import dev.minos.history.internal.column.Origin;
 import dev.minos.history.internal.format.FieldRule;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Examines the results of updates that a built-in model does not use. Their meaning cannot be guessed: 0 may be a previous
- * value, a refusal or the code for success. So a pass stands only if they are all right as previous values or as versions,
- * and a violation only if no result explains it as a refusal.
+ * Examines the results of updates that a built-in model does not use. Results that never repeat or that rise are no
+ * evidence against the store. Written values must be right as previous values, and {@link Acknowledgements} examines the
+ * rest. One thread.
  */
 final class UnusedResults {
-    /** More different results than this are no status codes. */
-    private static final int MOST_CODES = 8;
-
-    private static final Set<String> UPDATES = Set.of(
-            Operation.WRITE,
-            Operation.DELETE,
-            Operation.CAS,
-            "add",
-            "broadcast",
-            "inc",
-            "dec",
-            "enqueue",
-            "acquire",
-            "release");
+    private static final Set<String> UPDATES =
+            Set.of("write delete cas add broadcast inc dec enqueue acquire release".split(" ", -1));
 
     private final Question question;
     private final History history;
-    private final ConfiguredModel<?> model;
+    private final HistoryFacts evidence;
+    private final @Nullable ConfiguredModel<?> model;
 
-    /** The operations with such a result, by their function and that result. */
-    private final Map<List<Integer>, List<Integer>> groups = new LinkedHashMap<>();
+    /** The contents that {@code --field} declares ok. */
+    private final Set<String> stated = new HashSet<>();
 
-    private UnusedResults(Question question, ConfiguredModel<?> model) {
+    /** The updates with such a result. */
+    private final BitSet unused = new BitSet();
+
+    UnusedResults(Question question) {
         this.question = question;
         this.history = question.history;
-        this.model = model;
+        this.evidence = question.evidence();
+        this.model = question.model();
+        for (String rule : history.origin().rules()) {
+            if (rule.startsWith("ok=")) {
+                stated.add(String.valueOf(FieldRule.parse(rule).content()));
+            }
+        }
         List<String> functions = history.functions();
         boolean[] isUpdate = new boolean[functions.size()];
         for (int f = 0; f < isUpdate.length; f++) {
-            isUpdate[f] = UPDATES.contains(functions.get(f));
+            isUpdate[f] = model != null
+                    && model.isBuiltIn()
+                    && !model.engines().usesEveryResult()
+                    && UPDATES.contains(functions.get(f));
         }
         // By function, the latest result that is used. Acknowledgements are mostly all the same.
         int[] used = new int[isUpdate.length];
@@ -79,166 +79,180 @@ final class UnusedResults {
                 continue;
             }
             if (isUnused(history.operation(op))) {
-                groups.computeIfAbsent(List.of(f, history.result(op)), group -> new ArrayList<>())
-                        .add(op);
+                unused.set(op);
             } else {
                 used[f] = history.result(op);
             }
         }
     }
 
-    static @Nullable String unexplained(Question question) {
+    /** If {@code --field} says which deletes found their key, the model that checks this too; otherwise null. */
+    static @Nullable Model<?> withStatedResults(Question question) {
+        History history = question.history;
         ConfiguredModel<?> model = question.model();
-        return model == null || !model.isBuiltIn() || model.engines().usesEveryResult()
-                ? null
-                : new UnusedResults(question, model).unexplained();
+        return question.guarantee == Doubts.Guarantee.LINEARIZABILITY
+                        && history.origin().rules().stream().anyMatch(rule -> rule.startsWith("absent="))
+                        && model != null
+                        && model.base() instanceof RegisterModel
+                        && IntStream.range(0, history.size()).anyMatch(op -> isFlagOfDelete(history, op))
+                ? returning(model, Set.of(Operation.DELETE), history)
+                : null;
     }
 
-    static @Nullable String refusals(Question question) {
-        ConfiguredModel<?> model = question.model();
-        return model == null || !model.isBuiltIn() || model.engines().usesEveryResult()
-                ? null
-                : new UnusedResults(question, model).refusals();
+    private static boolean isFlagOfDelete(History history, int op) {
+        return history.f(op).equals(Operation.DELETE) && history.values().get(history.result(op)) instanceof Boolean;
     }
 
-    private @Nullable String unexplained() {
-        List<Operation> samples = groups.values().stream()
-                .map(group -> history.operation(group.get(0)))
-                .filter(update -> !isToken(update.result()))
-                .toList();
-        if (samples.isEmpty() || areVersions()) {
-            return null;
-        }
-        String asPrevious = "";
-        if (model.base() instanceof RegisterModel register && question.guarantee == Doubts.Guarantee.LINEARIZABILITY) {
-            Set<String> returning = samples.stream().map(Operation::f).collect(Collectors.toSet());
-            boolean hasFlags =
-                    samples.stream().anyMatch(op -> op.f().equals(Operation.DELETE) && op.result() instanceof Boolean);
-            Validity validity = question.check(new ConfiguredModel<>(
-                    new ReturningRegister(register, returning, hasFlags), model.values(), model.nilRead(), true));
-            if (validity == Validity.VALID) {
-                return null;
-            }
-            asPrevious = ". If such results tell what the key held before, the history " + Question.words(validity);
-        }
-        for (List<Integer> group : groups.size() <= MOST_CODES ? groups.values() : List.<List<Integer>>of()) {
-            Operation update = history.operation(group.get(0));
-            String word = FieldRule.text(update.result());
-            if (word.matches("4\\d\\d")) {
-                return ignored(update) + ". If that is a refusal, record it as a failure" + option(group);
-            }
-        }
-        return ignored(samples.get(0)) + asPrevious + "; to check such results in another way, use --model CLASS"
-                + " (docs/guides/write-a-model.md)";
+    private static Model<?> returning(ConfiguredModel<?> model, Set<String> functions, History history) {
+        boolean hasFlags = IntStream.range(0, history.size()).anyMatch(op -> isFlagOfDelete(history, op));
+        var register = new ReturningRegister((RegisterModel) model.base(), functions, hasFlags);
+        return new ConfiguredModel<>(register, model.values(), model.nilRead(), true);
     }
 
-    /** Whether they are many positive numbers, and none is below an earlier one. */
-    private boolean areVersions() {
-        Map<Integer, Long> versions = new HashMap<>();
-        for (List<Integer> group : groups.values()) {
-            if (!(history.values().get(history.result(group.get(0))) instanceof Long version) || version <= 0) {
-                return false;
+    static @Nullable Doubt unexplained(Question question) {
+        UnusedResults results = new UnusedResults(question);
+        return results.unused.isEmpty() ? null : results.unexplained();
+    }
+
+    private @Nullable Doubt unexplained() {
+        BitSet codes = new BitSet();
+        Set<String> returning = new HashSet<>();
+        BitSet previous = new BitSet();
+        for (int f : unused.stream().map(history::function).distinct().toArray()) {
+            BitSet all = evidence.where(op -> history.function(op) == f && history.outcome(op) == Outcome.OK);
+            BitSet ops = HistoryFacts.among(all, op -> unused.get(op) && !isToken(op));
+            long distinct = ops.stream().map(history::result).distinct().count();
+            long written = ops.stream()
+                    .filter(this::mayBePrevious)
+                    .map(history::result)
+                    .distinct()
+                    .count();
+            boolean lacksSome = !ops.equals(all);
+            boolean arePrevious = written > 0 && 2 * written >= distinct && (lacksSome || distinct > 1);
+            if (ops.stream().allMatch(this::returnsLength) || (!(lacksSome && arePrevious) && areIdentifiers(ops))) {
+                continue;
             }
-            group.forEach(op -> versions.put(op, version));
+            int first = ops.nextSetBit(0);
+            boolean observes = evidence.role(first) != HistoryFacts.Role.WRITE;
+            if (arePrevious || (observes && (written > 0 || isFlagOfDelete(history, first)))) {
+                returning.add(history.functions().get(f));
+            }
+            (arePrevious || distinct > FieldWords.MOST_WORDS ? previous : codes).or(all);
         }
-        // Previous values start with nil, and a number that one key repeats is no version.
-        IntPredicate lacksOne = op ->
-                history.outcome(op) == Outcome.OK && history.f(op).equals(Operation.WRITE) && !versions.containsKey(op);
-        return groups.size() > MOST_CODES
+        boolean isTried = !returning.isEmpty()
+                && model != null
                 && model.base() instanceof RegisterModel
-                && IntStream.range(0, history.size()).noneMatch(lacksOne)
-                && groups.values().stream()
-                        .allMatch(group ->
-                                group.stream().map(history::key).distinct().count() == group.size())
-                && UnusedEvidence.falling(history, "version", op -> versions.getOrDefault(op, -1L)) == null;
+                && question.guarantee == Doubts.Guarantee.LINEARIZABILITY;
+        CheckResult trial =
+                isTried ? question.check(returning(Objects.requireNonNull(model), returning, history)) : null;
+        boolean fits = trial != null && trial.validity() == Validity.VALID;
+        BitSet open =
+                HistoryFacts.among(previous, op -> unused.get(op) && !(fits && returning.contains(history.f(op))));
+        if (!open.isEmpty()) {
+            return ask(open, fits ? null : trial);
+        }
+        // The words of all writes help to tell an acknowledgement.
+        FieldWords field = new FieldWords(
+                "output", false, op -> codes.get(op) && !(fits && returning.contains(history.f(op))) ? word(op) : null);
+        return new Acknowledgements(question, field, field.byWord(history, Integer.MAX_VALUE), Set.of())
+                .refusal(UNUSED_RESULTS);
     }
 
-    private @Nullable String refusals() {
-        BitSet written = new BitSet();
-        IntStream.range(0, groups.isEmpty() ? 0 : history.size()).forEach(op -> written.set(history.argument(op)));
-        List<List<Integer>> codes = groups.values().stream()
-                .filter(group -> mayBeCode(group, written))
-                .toList();
-        List<List<Integer>> suspects = new ArrayList<>(codes.size() <= MOST_CODES ? codes : List.of());
-        // A cas that returns the value that it found has failed unless that is the expected one.
-        suspects.add(groups.values().stream()
-                .flatMap(List::stream)
-                .filter(op -> history.f(op).equals(Operation.CAS) && history.result(op) != history.expected(op))
-                .toList());
-        // Refusals may have several codes, and successes one.
-        for (List<Integer> success :
-                codes.size() > 2 && codes.size() <= MOST_CODES ? codes : List.<List<Integer>>of()) {
-            suspects.add(codes.stream()
-                    .filter(code -> !code.equals(success))
-                    .flatMap(List::stream)
-                    .toList());
+    private Doubt ask(BitSet open, @Nullable CheckResult trial) {
+        String advice = "check them with --model CLASS";
+        if (trial == null) {
+            int op = open.length() - 1;
+            return UNUSED_RESULTS.ofPass("the model ignores results that repeat, such as that of " + evidence.name(op)
+                    + returned(op) + "; " + advice);
         }
-        for (List<Integer> suspect : suspects) {
-            Set<Integer> refused = Set.copyOf(suspect);
-            if (!refused.isEmpty()
-                    && question.check(history.select(op -> !refused.contains(op)))
-                                    .validity()
-                            == Validity.VALID) {
-                return ignored(history.operation(suspect.get(0)))
-                        + ". If that is a refusal, the history is valid; record it as a failure" + option(suspect);
+        var yes = new Doubt.Answer(advice, trial.validity());
+        String text = "do updates return what the key held before?";
+        return question.ask(UNUSED_RESULTS, text, evidence.cite(trial, this::returned), yes, UNUSED_RESULTS.option());
+    }
+
+    private String returned(int op) {
+        return " (" + Phrases.shortened(Phrases.value(history.values().get(history.result(op)))) + ")";
+    }
+
+    private boolean returnsLength(int op) {
+        return history.values().get(history.argument(op)) instanceof String text && text.length() == number(op);
+    }
+
+    private boolean mayBePrevious(int op) {
+        return isFlagOfDelete(history, op) ? word(op).equals("false") : evidence.isWritten(history.result(op));
+    }
+
+    /** Whether the results rise, or repeat only for the same value, like a hash, without being versions that fall. */
+    private boolean areIdentifiers(BitSet ops) {
+        Map<Integer, Integer> arguments = new HashMap<>();
+        boolean repeats = false;
+        for (int op : ops.stream().toArray()) {
+            Integer before = arguments.put(history.result(op), history.argument(op));
+            repeats |= before != null && (before != history.argument(op) || before == Values.NULL);
+        }
+        if (arguments.size() < 3 || !ops.stream().allMatch(op -> number(op) >= 0)) {
+            return arguments.size() >= 3 && !repeats;
+        }
+        int falls = UnusedEvidence.falls(history, op -> ops.get(op) ? number(op) : -1)
+                .size();
+        boolean mayRestart =
+                history.functions().contains(Operation.DELETE) && arguments.size() <= FieldWords.MOST_WORDS;
+        return falls == 0 ? !repeats || !mayRestart : !repeats && FieldWords.MOST_WORDS * falls > ops.cardinality();
+    }
+
+    private long number(int op) {
+        return history.values().get(history.result(op)) instanceof Long number ? number : -1;
+    }
+
+    String word(int op) {
+        return unused.get(op) ? FieldRule.text(history.values().get(history.result(op))) : "";
+    }
+
+    /** The results that may be codes: no previous values, tokens or identifiers, and no data that a query returned. */
+    FieldWords codes() {
+        Map<Integer, Integer> counts = new HashMap<>();
+        unused.stream().forEach(op -> counts.merge(history.result(op), 1, Integer::sum));
+        Map<String, Integer> ofIdentifiers = new HashMap<>();
+        unused.stream()
+                .filter(op -> counts.getOrDefault(history.result(op), 0) == 1)
+                .filter(op -> evidence.isRead(op) || counts.size() > FieldWords.MOST_WORDS)
+                .forEach(op -> ofIdentifiers.merge(HistoryFacts.kind(word(op)), 1, Integer::sum));
+        boolean hasFile = history.origin().file() != null;
+        return new FieldWords("output", false, op -> {
+            if (evidence.role(op) == HistoryFacts.Role.QUERY) {
+                String word = hasFile && evidence.returnsWord(op)
+                        ? FieldRule.text(history.values().get(history.result(op)))
+                        : null;
+                return stated.contains(word) ? null : word;
             }
-        }
-        return null;
+            boolean isSingle = counts.getOrDefault(history.result(op), 0) == 1;
+            boolean isOther = isToken(op)
+                    ? isSingle && number(op) != 0
+                    : (evidence.role(op) != HistoryFacts.Role.CAS
+                                    && (isFlagOfDelete(history, op) || evidence.isWritten(history.result(op)))
+                                    && !(number(op) == 0 || number(op) == 1))
+                            || (isSingle && ofIdentifiers.getOrDefault(HistoryFacts.kind(word(op)), 0) >= 3);
+            return unused.get(op) && isOther ? null : word(op);
+        });
     }
 
-    /** A rule tests a field of every record, so it is offered only if it matches no other operation that it would change. */
-    private String option(List<Integer> refused) {
-        Origin.File file = history.origin().file();
-        boolean onlyCas = refused.stream().allMatch(op -> history.f(op).equals(Operation.CAS));
-        Set<Integer> results = refused.stream().map(history::result).collect(Collectors.toCollection(TreeSet::new));
-        long matched = IntStream.range(0, history.size())
-                .filter(op -> !onlyCas || history.f(op).equals(Operation.CAS))
-                .filter(op -> results.contains(history.result(op)) || results.contains(history.argument(op)))
-                .count();
-        List<String> words = results.stream()
-                .map(result -> FieldRule.text(history.values().get(result)))
-                .toList();
-        if (file == null
-                || matched != refused.size()
-                || words.size() > MOST_CODES
-                || words.stream().anyMatch(word -> word.equals("false") || !FieldRule.isPrintable(word))) {
-            return "";
-        }
-        try {
-            String rule = (onlyCas ? Operation.MISMATCH : "fail") + "=" + file.resultField() + ":";
-            return ", or use "
-                    + FieldRule.option(words.stream().map(word -> rule + word).toList());
-        } catch (IOException unreadable) {
-            return "";
-        }
-    }
-
-    /** Not a previous value, and not a fencing token. */
-    private boolean mayBeCode(List<Integer> group, BitSet written) {
-        int op = group.get(0);
-        Object result = history.values().get(history.result(op));
-        if (isToken(result)) {
-            return (result instanceof Long number && number <= 0)
-                    || group.stream().map(history::key).distinct().count() < group.size();
-        }
-        boolean replaces =
-                history.f(op).equals(Operation.WRITE) || history.f(op).equals(Operation.DELETE);
-        return !replaces
-                || !(written.get(history.result(op))
-                        || (history.f(op).equals(Operation.DELETE) && result instanceof Boolean));
+    /** A cas that returns the value which it found has failed unless that is the expected one. */
+    BitSet withOtherValue() {
+        return HistoryFacts.among(
+                unused, op -> history.expected(op) != History.NONE && history.result(op) != history.expected(op));
     }
 
     /** {@link UnusedEvidence} examines fencing tokens. */
-    private boolean isToken(@Nullable Object result) {
-        return model.base() instanceof MutexModel && (result instanceof Long || result instanceof Map);
+    private boolean isToken(int op) {
+        Object result = history.values().get(history.result(op));
+        return model != null && model.base() instanceof MutexModel && (result instanceof Long || result instanceof Map);
     }
 
     /** Jepsen's completions repeat the argument, which for a cas is a pair and has been dropped. */
     private boolean isEcho(int op) {
         return history.result(op) == history.argument(op)
                 && history.expected(op) == History.NONE
-                && !(history.f(op).equals(Operation.DELETE)
-                        && history.values().get(history.result(op)) instanceof Boolean);
+                && !isFlagOfDelete(history, op);
     }
 
     /** False if some completion is empty instead: then a result that equals the argument may be a previous value. */
@@ -250,19 +264,15 @@ final class UnusedResults {
     }
 
     private boolean isUnused(Operation update) {
-        if (update.result() instanceof Boolean done) {
+        if (!stated.isEmpty() && stated.contains(FieldRule.text(update.result()))) {
+            return false;
+        } else if (update.result() instanceof Boolean done) {
             return switch (update.f()) {
                 case Operation.DELETE -> true; // It may say whether the key existed.
                 case "enqueue", "acquire", "release" -> false;
-                default -> !done && !(model.base() instanceof SetModel);
+                default -> !done && !(model != null && model.base() instanceof SetModel);
             };
         }
         return !CounterModel.namesRequest(update) && !Responses.isAcknowledgement(update.result());
-    }
-
-    private String ignored(Operation update) {
-        return "the model " + model.name() + " ignores the result of each " + update.f() + " and takes it as done, but "
-                + Phrases.operation(update) + " (index " + update.index() + ") returned "
-                + Phrases.shortened(Phrases.value(update.result()));
     }
 }

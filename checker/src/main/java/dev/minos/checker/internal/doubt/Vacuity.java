@@ -14,6 +14,7 @@ import dev.minos.checker.internal.model.SetModel;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.history.internal.convention.Functions;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -30,7 +31,6 @@ public final class Vacuity {
 
     private static final String NOTHING = "there is nothing to check: ";
     private static final Set<String> WRITES = Set.of(Operation.WRITE, Operation.CAS, "append", "add", "enqueue");
-    private static final Set<String> READING_STEPS = Set.of("r", Operation.READ, ":r", ":read");
 
     private Vacuity() {}
 
@@ -61,7 +61,8 @@ public final class Vacuity {
         boolean hasData = false;
         for (int op = 0; op < history.size(); op++) {
             if (hasSteps
-                    ? steps(history, op).anyMatch(step -> !READING_STEPS.contains(String.valueOf(step.get(0))))
+                    ? steps(history, op)
+                            .anyMatch(step -> !Functions.READING_STEPS.contains(String.valueOf(step.get(0))))
                     : !READS.contains(history.f(op))) {
                 if (history.outcome(op) == Outcome.OK) {
                     return null;

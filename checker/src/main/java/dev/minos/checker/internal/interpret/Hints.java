@@ -105,8 +105,9 @@ public final class Hints {
     }
 
     private List<String> find() {
-        // The trials lack the order of most clients among equal times, so they cannot see a violation that needs it.
-        if (trials.shown.equalTimes() != null
+        // The trials lack the order of most clients among equal times, and what deletes found, so they cannot see a
+        // violation that needs either.
+        if ((trials.shown.equalTimes() != null || counterexample.culprit().f().equals(Operation.DELETE))
                 && trials.passes(Rewrites.withIndeterminate(operations, op -> false), trials.model())) {
             return List.of();
         }

@@ -3,11 +3,13 @@ package dev.minos.checker.internal.jepsen;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
-/** Warns of committed offsets that go back or were never committed, which Maelstrom does not check. One thread. */
+/** Finds committed offsets that go back or were never committed, which Maelstrom does not check. One thread. */
 final class CommittedOffsets {
     private record Commit(int op, long offset) {}
 
@@ -20,6 +22,9 @@ final class CommittedOffsets {
     /** By key, the highest offset of a commit that may have taken effect. */
     private final Map<String, Long> attempted = new HashMap<>();
 
+    /** By key and offset, the latest time at which a commit of it may have taken effect. */
+    private final Map<List<?>, Integer> latest = new HashMap<>();
+
     CommittedOffsets(History history, LogFindings findings) {
         this.history = history;
         this.findings = findings;
@@ -28,6 +33,7 @@ final class CommittedOffsets {
     /** Call it in the order of completion, and before {@link #fetched}. */
     void commit(int op, String key, long offset) {
         attempted.merge(key, offset, Math::max);
+        latest.merge(List.of(key, offset), history.completed(op), Math::max);
         if (history.outcome(op) != Outcome.OK) {
             return;
         }
@@ -45,11 +51,16 @@ final class CommittedOffsets {
             NavigableMap<Integer, Commit> rising = acknowledged.get(key);
             Map.Entry<Integer, Commit> due = rising == null ? null : rising.lowerEntry(history.invoked(op));
             if (due != null && offset < due.getValue().offset) {
-                findings.warn(
-                        "stale-committed-offset",
+                Supplier<String> text =
                         () -> "a committed offset went back: " + clause(op, key, listed == null ? "none" : listed)
                                 + ", after " + Proof.name(history, due.getValue().op) + " of offset "
-                                + due.getValue().offset + " was acknowledged");
+                                + due.getValue().offset + " was acknowledged";
+                // A log may let a later commit of a lower offset count.
+                if (latest.getOrDefault(List.of(key, offset), -1) > history.invoked(due.getValue().op)) {
+                    findings.warn("stale-committed-offset", text);
+                } else {
+                    findings.tolerate("stale-committed-offset", text);
+                }
             } else if (offset > attempted.getOrDefault(key, 0L)) {
                 findings.tolerate(
                         "uncommitted-offset",

@@ -57,17 +57,17 @@ final class LogFindings {
 
     /** Counts every occurrence, and words the first. */
     void warn(String name, Supplier<String> warning) {
-        count(name, () -> tally.warn(warning.get()));
+        count(name, "", () -> tally.warn(warning.get()));
     }
 
     /** The same for something that no correct log does. */
     void tolerate(String name, Supplier<String> anomaly) {
-        count(name, () -> tally.tolerate(anomaly.get()));
+        count(name, "tolerated", () -> tally.tolerate(anomaly.get()));
     }
 
-    private void count(String name, Runnable ifFirst) {
+    private void count(String name, String grade, Runnable ifFirst) {
         tally.count(name, 1);
-        if (warned.add(name)) {
+        if (warned.add(name + grade)) {
             ifFirst.run();
         }
     }

@@ -15,6 +15,10 @@ public enum Ground {
 
     private static final Ground[] ALL = values();
 
+    public boolean isRuled() {
+        return this == RULED || this == ABSENT;
+    }
+
     public static Ground of(int ordinal) {
         return ALL[ordinal];
     }

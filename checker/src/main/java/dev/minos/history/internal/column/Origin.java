@@ -3,69 +3,79 @@ package dev.minos.history.internal.column;
 import dev.minos.history.History;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a check needs to know about the file of a history, to find out whether it can be read in another way.
  *
- * @param isHomeMade whether the format is one whose fields and errors follow no convention: JSON or CSV
+ * @param isOfRows whether each record is a whole operation
  * @param hasProcesses false if the file names no process
- * @param unexplained what the rules of {@code --field} leave open, as clauses
+ * @param rules those of {@code --field}
+ * @param unexplained what these rules leave open, as clauses
  * @param file null if {@code --field} does not apply
  */
 public record Origin(
-        boolean isHomeMade,
+        boolean isOfRows,
         boolean hasProcesses,
         Sources sources,
+        List<String> rules,
         List<String> unexplained,
         @Nullable File file) {
     /** Of a history that was built in memory. */
-    public static final Origin NONE = new Origin(false, true, Sources.NONE, List.of(), null);
+    public static final Origin NONE = new Origin(false, true, Sources.NONE, List.of(), List.of(), null);
 
     /** A file that can be read again. */
     public interface File {
-        /** The plausible readings, other than the present one, that could reverse a violation or a pass. */
-        List<Reading> readings(boolean ofViolation) throws IOException;
+        /** The plausible layouts other than the present one. */
+        List<Layout> layouts();
+
+        /** The fields that the reader did not use. */
+        List<Field> unused();
 
         History read(List<String> rules) throws IOException;
 
-        /** The field that holds the results of operations. */
-        String resultField() throws IOException;
+        /** The name of the field with this meaning, as a rule would give it. */
+        String nameOf(String meaning);
+    }
+
+    /** @param contents gives the text of each record, which is empty if it lacks the field */
+    public record Field(String name, IntFunction<String> contents) {
+        public String at(int record) {
+            return contents.apply(record);
+        }
     }
 
     /**
      * Something that the history leaves out, and the rules of {@code --field} that would use it.
      *
-     * @param subject words that fit after "the check ignores"
+     * @param isStated whether the file states it, so that a pass is in doubt even if the file cannot be read in this way
      */
-    public record Reading(Basis basis, String subject, List<String> rules) {}
-
-    /** Why a reading is plausible. */
-    public enum Basis {
-        /** The file states it, so a pass is in doubt even if the file cannot be read in this way. */
-        STATED,
-        /** The contents of a field suggest it. */
-        GUESSED,
-        /** The same, but it holds only for the built-in models. */
-        CONVENTION
-    }
+    public record Layout(boolean isStated, String evidence, String question, List<String> rules) {}
 
     /** For a part of the history, which this function selects. */
     public Origin ofPart(UnaryOperator<History> part) {
         File whole = file;
-        return whole == null ? this : new Origin(isHomeMade, hasProcesses, sources, unexplained, new Part(whole, part));
+        return whole == null
+                ? this
+                : new Origin(isOfRows, hasProcesses, sources, rules, unexplained, new Part(whole, part));
     }
 
     private record Part(File whole, UnaryOperator<History> part) implements File {
         @Override
-        public List<Reading> readings(boolean ofViolation) throws IOException {
-            return whole.readings(ofViolation);
+        public List<Layout> layouts() {
+            return whole.layouts();
         }
 
         @Override
-        public String resultField() throws IOException {
-            return whole.resultField();
+        public List<Field> unused() {
+            return whole.unused();
+        }
+
+        @Override
+        public String nameOf(String meaning) {
+            return whole.nameOf(meaning);
         }
 
         @Override

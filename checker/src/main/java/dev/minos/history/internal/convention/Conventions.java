@@ -5,11 +5,13 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
 import dev.minos.history.internal.column.Columns;
+import dev.minos.history.internal.column.Ground;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.HistoryDraft.Trait;
 import dev.minos.history.internal.column.Originals.Part;
 import dev.minos.history.internal.text.BadInput;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Interprets recorded operations for the built-in models. Their engines work on the columns of a history, so the
@@ -78,9 +80,40 @@ public final class Conventions {
                 }
                 answerCas(to, row);
             }
+            if (columns.ground.get(row) == Ground.ABSENT.ordinal()) {
+                answerAbsence(row);
+            }
         }
         if (!isOfRows) {
             new WriteResults(to).settle();
+        }
+    }
+
+    /** A cas that found no key is a mismatch that saw nil. A delete returns whether it found its key. */
+    private void answerAbsence(int row) {
+        Object argument = to.values.get(columns.argument.get(row));
+        if (to.functions.all().get(columns.f.get(row)).equals(Operation.DELETE)) {
+            columns.result.set(row, to.values.intern(false));
+        } else if (columns.expected.get(row) > Values.NULL) {
+            columns.error.set(row, HistoryDraft.MISMATCH);
+            columns.actual.set(row, Values.NULL);
+        } else if (columns.f.get(row) == to.cas || Functions.onlyReads(argument)) {
+            findNothing(columns, row, argument, columns.f.get(row) == to.cas ? to.read : -1);
+        }
+    }
+
+    /**
+     * Makes an operation one that found nothing. Steps that read return nil, as they were invoked.
+     *
+     * @param read the number of the function that an update becomes; negative for a query
+     */
+    public static void findNothing(Columns columns, int row, @Nullable Object argument, short read) {
+        columns.outcome.set(row, (short) Outcome.OK.ordinal());
+        columns.result.set(row, Functions.onlyReads(argument) ? columns.argument.get(row) : Values.NULL);
+        if (read >= 0) {
+            columns.f.set(row, read);
+            columns.argument.set(row, Values.NULL);
+            columns.expected.set(row, History.NONE);
         }
     }
 

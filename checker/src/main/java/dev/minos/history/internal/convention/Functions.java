@@ -4,10 +4,12 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The functions of the built-in models, and their other spellings. */
 public final class Functions {
@@ -22,6 +24,9 @@ public final class Functions {
     /** The functions of a register. */
     public static final Set<String> ON_ONE_KEY =
             Set.of(Operation.READ, Operation.WRITE, Operation.DELETE, Operation.CAS);
+
+    /** The spellings of a step that reads. */
+    public static final Set<String> READING_STEPS = Set.of("r", Operation.READ, ":r", ":read");
 
     private Functions() {}
 
@@ -41,6 +46,16 @@ public final class Functions {
             case "del" -> Operation.DELETE;
             default -> f;
         };
+    }
+
+    /** Whether a value is a list of steps that all read. */
+    public static boolean onlyReads(@Nullable Object value) {
+        return value instanceof List<?> steps
+                && !steps.isEmpty()
+                && steps.stream()
+                        .allMatch(step -> step instanceof List<?> parts
+                                && !parts.isEmpty()
+                                && READING_STEPS.contains(String.valueOf(parts.get(0))));
     }
 
     /** Whether an event is one that only clients have: the invocation or success of a register operation. */

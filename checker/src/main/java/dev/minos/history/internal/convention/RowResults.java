@@ -3,6 +3,7 @@ package dev.minos.history.internal.convention;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
 import dev.minos.history.internal.column.Columns;
+import dev.minos.history.internal.column.Ground;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.HistoryDraft.Trait;
 import dev.minos.history.internal.column.Originals.Part;
@@ -55,6 +56,9 @@ final class RowResults {
             if (!isOutput) {
                 boolean failed = "false".equalsIgnoreCase(String.valueOf(to.values.get(columns.resultOf(row))));
                 columns.reinterpret(Part.OUTCOME, row, (failed ? Outcome.FAIL : Outcome.OK).ordinal());
+                if (columns.ground.get(row) == Ground.ASSUMED.ordinal()) {
+                    columns.ground.set(row, (short) (failed ? Ground.FLAG : Ground.STATED).ordinal());
+                }
             }
             columns.reinterpret(Part.RESULT, row, Values.NULL);
         }

@@ -22,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
-import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
@@ -232,14 +231,6 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
                     return read.table().copy(0);
                 }
             }
-        }
-    }
-
-    /** Passes the records of the {@link #table} and their lines to the observer. */
-    public void sample(ObjLongConsumer<Map<String, @Nullable Object>> observer) throws IOException {
-        Table table = table();
-        for (int record = 0; record < table.size(); record++) {
-            observer.accept(table.record(record), table.line(record));
         }
     }
 

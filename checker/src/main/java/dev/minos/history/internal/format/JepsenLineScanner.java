@@ -4,7 +4,6 @@ import dev.minos.history.Format;
 import dev.minos.history.internal.block.ByteCursor.Syntax;
 import dev.minos.history.internal.block.ByteSearch;
 import dev.minos.history.internal.edn.FormScanner;
-import dev.minos.history.internal.format.JepsenEvents.Raw;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

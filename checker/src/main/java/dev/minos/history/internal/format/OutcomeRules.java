@@ -34,6 +34,9 @@ public final class OutcomeRules {
             @Nullable String errorField,
             List<RuleMatcher> matched) {}
 
+    /** These may report an absent key in a word. A false flag in them may only be Go's zero value. */
+    private static final List<String> READING_UPDATES = List.of(Operation.CAS, "txn");
+
     private final List<FieldRule> rules;
     /** Whether an {@code ok} rule names a field that has no other meaning, so that success is no longer the default. */
     private boolean needsOk;
@@ -129,7 +132,8 @@ public final class OutcomeRules {
         return switch (rule.meaning()) {
             case "absent" ->
                 (Functions.QUERIES.contains(completion.f())
-                                || (completion.f().equals(Operation.DELETE) && matcher.hasContent()))
+                                || (completion.f().equals(Operation.DELETE) && matcher.hasContent())
+                                || (READING_UPDATES.contains(completion.f()) && matcher.hasContent() && !rule.isFlag()))
                         && !isOverruled;
             case Operation.MISMATCH -> completion.f().equals(Operation.CAS) && !isOverruled;
             default -> true;

@@ -29,11 +29,10 @@ import org.jspecify.annotations.Nullable;
  * in the sample. One thread, one file.
  */
 final class FieldGuesses {
-    static final int MOST_WORDS = 8;
-    static final String UPDATES = "write|append|add|enqueue|txn";
-    static final String DURATIONS = "(?i).*(duration|latency|elapsed).*|(.*[._])?(dur|lat|took|rtt)(_?[num]?s)?";
-    /** Taking the node for a key or an outcome would excuse a split brain. */
-    private static final String NODES = "(?i)(.*\\.)?((server|replica|host|endpoint|peer)(_?id)?|node_?id)";
+    private static final int MOST_WORDS = 8;
+    private static final String UPDATES = "write|append|add|enqueue|txn";
+    private static final String DURATIONS =
+            "(?i).*(duration|latency|elapsed).*|(.*[._])?(dur|lat|took|rtt)(_?[num]?s)?";
 
     private final List<Map<String, String>> records;
     private final List<Integer> all;
@@ -43,7 +42,6 @@ final class FieldGuesses {
 
     private final Map<String, String> codes = new HashMap<>();
     private final List<String> layout = new ArrayList<>();
-    private final List<String> clocks = new ArrayList<>();
     private final Map<Integer, Integer> invocations = new HashMap<>();
     private String invoke = "";
 
@@ -53,7 +51,7 @@ final class FieldGuesses {
         Set<String> names = new LinkedHashSet<>();
         records.forEach(record -> names.addAll(record.keySet()));
         free = new ArrayList<>(names.stream()
-                .filter(field -> FieldRule.isPrintable(field) && !field.contains(":") && !field.matches(NODES))
+                .filter(field -> FieldRule.isPrintable(field) && !field.contains(":"))
                 .limit(FieldSample.MOST_FIELDS)
                 .toList());
         take(
@@ -86,7 +84,7 @@ final class FieldGuesses {
 
     /** The rules that say where the parts of an operation are; empty if the reader finds them by itself. */
     List<String> layout() {
-        return layout;
+        return layout.stream().filter(FieldRule::isPrintable).toList();
     }
 
     /** The field that holds the results of reads. */
@@ -94,20 +92,18 @@ final class FieldGuesses {
         return field(knows("output") ? "output" : "value");
     }
 
-    /** The rules for the words among the results, such as timeout or NotFound, that no operation wrote. */
+    /** The rules for the documented words of failure among the results, such as timeout, that no operation wrote. */
     List<String> answers() {
         Set<String> words = contents(where(this::completes), resultField());
         words.removeAll(contents(where(r -> !Functions.QUERIES.contains(f(r))), field("value")));
         return words.stream()
-                .filter(word -> FieldRule.isPrintable(word) && Answers.meaning(word) != null)
-                .limit(MOST_WORDS)
-                .map(word -> Answers.meaning(word) + "=" + resultField() + ":" + word)
+                .filter(word -> outcome(word) != null && outcome(word) != Outcome.OK && !word.equalsIgnoreCase("false"))
+                .map(word -> meaning(word) + "=" + resultField() + ":" + word)
                 .toList();
     }
 
-    /** The rules for clocks of other names that contradict the order of the lines. */
-    List<String> clocks() {
-        return clocks;
+    private static String meaning(String outcome) {
+        return Header.plain(outcome.equalsIgnoreCase("mismatch") ? outcome : String.valueOf(outcome(outcome)));
     }
 
     /** The field of durations that the rows have in place of a start or an end; null if there is none. */
@@ -208,14 +204,13 @@ final class FieldGuesses {
 
     private void events() {
         for (String word : contents(field("type"))) {
-            Outcome outcome = outcome(word);
             String condition = "=" + field("type") + ":" + word;
             if (JepsenEvents.isType(Header.plain(word))) {
                 continue;
             } else if (word.equals(invoke)) {
                 layout.add("invoke" + condition);
-            } else if (outcome != null) {
-                layout.add(Header.plain(word.equalsIgnoreCase("mismatch") ? word : outcome.name()) + condition);
+            } else if (outcome(word) != null) {
+                layout.add(meaning(word) + condition);
             } else if (word.matches("(?i)ret(urn.*)?|res(p.*|ult)?|rep(l.*)?|end|done|comp(let.*)?|fin.*")) {
                 layout.add("return" + condition);
             }
@@ -238,15 +233,6 @@ final class FieldGuesses {
         if (all.stream().anyMatch(r -> !cell(r, "process").matches("\\d*") && Functions.isKnown(f(r)))) {
             layout.add("process=process");
         }
-        // A clock of another name is a field that grows from each invocation to its completion.
-        free.stream()
-                .filter(field -> invocations.size() > 1
-                        && invocations.entrySet().stream()
-                                .allMatch(op -> time(cell(op.getKey(), field)) > time(cell(op.getValue(), field))))
-                .filter(field -> cell(0, "time").isEmpty()
-                        && IntStream.range(1, all.size())
-                                .anyMatch(r -> time(cell(r, field)) < time(cell(r - 1, field))))
-                .forEach(field -> clocks.add("order=" + field));
     }
 
     /** Finds the invocation of each completion; false unless they alternate for each content of the field. */
@@ -281,7 +267,7 @@ final class FieldGuesses {
         }
     }
 
-    /** Reads return what was written, and they do so under the same key. */
+    /** Reads return what was written. The key is left to the doubts, which try every unused field. */
     private void values() {
         List<Integer> writes = where(r -> f(r).matches(UPDATES));
         List<Integer> reads = reads();
@@ -309,21 +295,20 @@ final class FieldGuesses {
                 boolean isFilled = writes.stream().allMatch(r -> cell(r, field).matches(".*[1-9].*"));
                 return isFilled && 2 * echoes.size() <= writes.size() ? 0 : results.size();
             });
-            take("output", field -> FieldShapes.holdsResults(this, field) ? 1 : 0);
+            // Otherwise it is the field that only reads fill, and with the kind of text that is written.
+            Set<String> kinds = written.stream().map(FieldGuesses::kind).collect(Collectors.toSet());
+            take(
+                    "output",
+                    field -> contents(writes, field).isEmpty()
+                                    && contents(reads, field).stream()
+                                            .anyMatch(text -> kinds.contains(kind(text)) && !FieldRule.isBoolean(text))
+                            ? 1
+                            : 0);
         }
-        List<Integer> answered = where(reads, r -> written.contains(result(r)));
-        take("key", field -> {
-            Set<String> pairs = writes.stream()
-                    .map(r -> cell(r, field) + "=" + get(r, "value"))
-                    .collect(Collectors.toSet());
-            int same = where(answered, r -> pairs.contains(ofOperation(r, field) + "=" + result(r)))
-                    .size();
-            boolean isEverywhere = all.stream()
-                    .allMatch(r -> !cell(r, field).matches("(?i)|true|false") || (!invoke.isEmpty() && completes(r)));
-            return isEverywhere && !FieldShapes.isAboutRequest(field) && 10 * same > 9 * answered.size()
-                    ? contents(answered, field).size() - 1
-                    : 0;
-        });
+    }
+
+    private static String kind(String text) {
+        return text.replaceAll("\\p{L}+", "a").replaceAll("\\d+", "0");
     }
 
     /** Gives a meaning that has no field yet to the free field with the highest positive score. */
@@ -339,32 +324,27 @@ final class FieldGuesses {
         free.remove(field(meaning));
     }
 
-    static @Nullable Outcome outcome(String word) {
+    private static @Nullable Outcome outcome(String word) {
         return OutcomeWords.of(Header.plain(word));
     }
 
-    List<Integer> reads() {
+    private List<Integer> reads() {
         return where(r -> completes(r) && Functions.QUERIES.contains(f(r)));
     }
 
-    boolean returnsData(int r) {
+    private boolean returnsData(int r) {
         return completes(r) && Functions.QUERIES.contains(f(r)) && FieldRule.isSet(result(r));
     }
 
-    /** The content of a field in the invocation of the record, or in the record if it has none. */
-    String ofOperation(int r, String field) {
-        return cell(invocations.getOrDefault(r, r), field);
-    }
-
-    String result(int r) {
+    private String result(int r) {
         return get(r, get(r, "output").isEmpty() ? "value" : "output");
     }
 
-    boolean completes(int r) {
+    private boolean completes(int r) {
         return invoke.isEmpty() || !get(r, "type").equals(invoke);
     }
 
-    String f(int r) {
+    private String f(int r) {
         String f = get(invocations.getOrDefault(r, r), "f");
         return codes.getOrDefault(f, Functions.standard(f));
     }
@@ -377,38 +357,30 @@ final class FieldGuesses {
         return fields.getOrDefault(meaning, "\n");
     }
 
-    String get(int r, String meaning) {
+    private String get(int r, String meaning) {
         return cell(r, field(meaning));
     }
 
-    String cell(int r, String field) {
+    private String cell(int r, String field) {
         return records.get(r).getOrDefault(field, "");
     }
 
-    boolean isEmptyString(int r, String field) {
-        return "".equals(records.get(r).get(field));
-    }
-
-    List<String> fieldsWithoutMeaning() {
-        return List.copyOf(free);
-    }
-
-    Set<String> contents(String field) {
+    private Set<String> contents(String field) {
         return contents(all, field);
     }
 
-    Set<String> contents(List<Integer> some, String field) {
+    private Set<String> contents(List<Integer> some, String field) {
         return some.stream()
                 .map(r -> cell(r, field))
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    List<Integer> where(Predicate<Integer> test) {
+    private List<Integer> where(Predicate<Integer> test) {
         return where(all, test);
     }
 
-    static List<Integer> where(List<Integer> some, Predicate<Integer> test) {
+    private static List<Integer> where(List<Integer> some, Predicate<Integer> test) {
         return some.stream().filter(test).toList();
     }
 }

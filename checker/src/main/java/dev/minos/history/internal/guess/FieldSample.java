@@ -10,41 +10,35 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the first records of a file as flat text, and later ones of a new shape, such as a rare timeout. One thread. */
-final class FieldSample implements ObjLongConsumer<Map<String, @Nullable Object>> {
+final class FieldSample {
     static final int FIRST = 1_000;
     static final int MOST_FIELDS = 40;
     static final int MOST_READ = 200_000;
 
     final List<Map<String, String>> records = new ArrayList<>();
     private final Map<Integer, Integer> shapes = new HashMap<>();
-    private final int mostRead;
-    private int read;
 
-    FieldSample(int mostRead) {
-        this.mostRead = mostRead;
-    }
+    private FieldSample() {}
 
-    /** This exception stops the reader once the sample has seen enough. */
-    static final class Complete extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
-
-    @Override
-    public void accept(Map<String, @Nullable Object> record, long line) {
-        if (++read > mostRead || records.size() > 5 * FIRST) {
-            throw new Complete();
+    static FieldSample of(Table table, int mostRead) {
+        FieldSample sample = new FieldSample();
+        for (int at = 0; at < Math.min(table.size(), mostRead) && sample.records.size() <= 5 * FIRST; at++) {
+            sample.add(table.record(at), at);
         }
+        return sample;
+    }
+
+    private void add(Map<String, @Nullable Object> record, int position) {
         Map<String, @Nullable Object> flat = new LinkedHashMap<>();
         Table.flatten("", record, FieldSample::isStruct, flat::put);
         int shape = 0;
         for (var field : flat.entrySet()) {
             shape = field.getValue() == null ? shape : 31 * shape + shape(field.getKey(), field.getValue());
         }
-        if (shapes.getOrDefault(shape, 0) >= 2 && read > FIRST) {
+        if (shapes.getOrDefault(shape, 0) >= 2 && position >= FIRST) {
             return;
         }
         Map<String, String> texts = new LinkedHashMap<>();
@@ -81,7 +75,7 @@ final class FieldSample implements ObjLongConsumer<Map<String, @Nullable Object>
     }
 
     /** A key or an error is data. So are a value and an output of several numbers, unless they have fields of an operation. */
-    private static boolean isStruct(String path, Object content) {
+    static boolean isStruct(String path, Object content) {
         if (!(content instanceof Map<?, ?> map)
                 || map.size() > MOST_FIELDS
                 || path.matches("(?i)(.*\\.)?(key|err|error|exception)")) {

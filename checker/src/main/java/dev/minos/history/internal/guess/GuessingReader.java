@@ -25,9 +25,7 @@ public record GuessingReader(HistoryFile source) {
     public History read(Naming naming, LongConsumer bytesRead) throws IOException {
         HistoryFile.Report report = read(naming, bytesRead, List.of());
         // A pipe cannot be read again.
-        return Files.isRegularFile(source.file())
-                ? report.history().with(OtherReadings.origin(report, naming))
-                : report.history();
+        return Files.isRegularFile(source.file()) ? OtherReadings.withOrigin(report, naming) : report.history();
     }
 
     private HistoryFile.Report read(Naming naming, LongConsumer bytesRead, List<String> notes) throws IOException {
@@ -56,12 +54,10 @@ public record GuessingReader(HistoryFile source) {
     private String advice(FieldGuesses guesses, HistoryFormatException refusal, Naming naming) throws IOException {
         if (refusal.problem().equals(HistoryFile.FALSE_RESULT)) {
             List<String> asOutputs = new ArrayList<>(List.of("output=result"));
-            asOutputs.addAll(guesses(source.with(asOutputs)).answers().stream()
-                    .filter(rule -> !rule.startsWith("absent="))
-                    .toList());
+            asOutputs.addAll(guesses(source.with(asOutputs)).answers());
             return "; say which with " + FieldRule.option(asOutputs) + " or --field outcome=result";
         }
-        List<String> guess = layout(guesses);
+        List<String> guess = guesses.layout();
         for (int round = 1; guesses.knows("f"); round++) {
             HistoryFile trial = source.with(guess.isEmpty() ? NEUTRAL_RULE : guess);
             try {
@@ -74,7 +70,7 @@ public record GuessingReader(HistoryFile source) {
                     return (next.problem().equals(refusal.problem()) ? "" : ". " + next.problem())
                             + FieldRule.advice(guess);
                 }
-                List<String> more = Stream.concat(guess.stream(), layout(guesses(trial)).stream())
+                List<String> more = Stream.concat(guess.stream(), guesses(trial).layout().stream())
                         .distinct()
                         .toList();
                 if (more.equals(guess) || round == GUESSING_ROUNDS) {
@@ -91,33 +87,10 @@ public record GuessingReader(HistoryFile source) {
 
     /** Guesses where the parts of an operation are; empty if the reader finds them by itself. */
     public List<String> guessLayout() throws IOException {
-        return layout(guesses(source));
+        return guesses(source).layout();
     }
 
-    /** The first group of rules is the layout. Each other group, which may be empty, is one reading of a field. */
-    static List<List<String>> groups(FieldGuesses guesses, boolean ofViolation) {
-        Stream<String> others = Stream.of(
-                        guesses.clocks(), FieldShapes.keys(guesses, ofViolation), new OutcomeGuesses(guesses).marks())
-                .flatMap(List::stream);
-        return Stream.concat(Stream.of(layout(guesses), guesses.answers()), others.map(List::of))
-                .toList();
-    }
-
-    private static List<String> layout(FieldGuesses guesses) {
-        return guesses.layout().stream().filter(FieldRule::isPrintable).toList();
-    }
-
-    static FieldGuesses guesses(HistoryFile file) throws IOException {
-        return guesses(file, FieldSample.MOST_READ);
-    }
-
-    static FieldGuesses guesses(HistoryFile file, int mostRecords) throws IOException {
-        FieldSample sample = new FieldSample(mostRecords);
-        try {
-            file.sample(sample);
-        } catch (FieldSample.Complete stopped) {
-            // The records up to here are sample enough.
-        }
-        return new FieldGuesses(sample);
+    private static FieldGuesses guesses(HistoryFile file) throws IOException {
+        return new FieldGuesses(FieldSample.of(file.table(), FieldSample.MOST_READ));
     }
 }

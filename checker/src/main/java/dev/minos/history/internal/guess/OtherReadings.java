@@ -1,175 +1,216 @@
 package dev.minos.history.internal.guess;
 
-import dev.minos.history.Format;
 import dev.minos.history.History;
-import dev.minos.history.Operation;
-import dev.minos.history.Outcome;
-import dev.minos.history.Values;
 import dev.minos.history.internal.column.Origin;
-import dev.minos.history.internal.column.Origin.Basis;
-import dev.minos.history.internal.column.Origin.Reading;
+import dev.minos.history.internal.column.Origin.Field;
+import dev.minos.history.internal.column.Origin.Layout;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.history.internal.format.HistoryFile.Naming;
 import dev.minos.history.internal.format.HistoryFile.Report;
+import dev.minos.history.internal.format.JepsenEvents;
+import dev.minos.history.internal.rows.Column;
+import dev.minos.history.internal.rows.Rows;
+import dev.minos.history.internal.table.Table;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.BitSet;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The other ways to read a file: with its named processes, its times, its ignored fields and its words. Thread-safe. */
+/** What a history leaves out of its file: named processes, times and unused fields. Thread-safe. */
 final class OtherReadings implements Origin.File {
     private static final List<String> NAMED = List.of("process=process");
 
     private final Report report;
     private final History history;
     private final Naming naming;
+    private final boolean isOfRows;
+    private @Nullable Table table;
     private @Nullable FieldGuesses guesses;
+    private @Nullable List<Field> unused;
 
     private OtherReadings(Report report, Naming naming) {
         this.report = report;
         this.naming = naming;
         history = report.history();
+        isOfRows = IntStream.range(0, history.size())
+                .filter(op -> history.ended(op) != History.NEVER)
+                .limit(1)
+                .anyMatch(op -> history.invokedRecord(op) == history.endedRecord(op));
     }
 
-    static Origin origin(Report report, Naming naming) {
-        var format = report.format();
-        boolean isHomeMade = HistoryFile.isHomeMade(format);
+    static History withOrigin(Report report, Naming naming) {
         OtherReadings readings = new OtherReadings(report, naming);
-        boolean takesFields = HistoryFile.hasNamedFields(format);
+        boolean takesFields = HistoryFile.hasNamedFields(report.format());
         List<String> unexplained = takesFields
                 ? report.unexplained()
-                : readings.namedProcesses().stream()
-                        .map(one -> "the check ignores " + one.subject())
-                        .toList();
-        return new Origin(
-                isHomeMade, report.hasProcesses(), report.sources(), unexplained, takesFields ? readings : null);
+                : readings.namedProcesses().stream().map(Layout::evidence).toList();
+        List<String> rules = report.source().fields();
+        return report.history()
+                .with(new Origin(
+                        readings.isOfRows,
+                        report.hasProcesses(),
+                        report.sources(),
+                        rules,
+                        unexplained,
+                        takesFields ? readings : null));
     }
 
     @Override
     public History read(List<String> rules) throws IOException {
-        return report.source().with(rules).read(naming, bytes -> {}).history();
+        return withOrigin(report.source().with(rules).read(naming, bytes -> {}), naming);
     }
 
     @Override
-    public List<Reading> readings(boolean ofViolation) throws IOException {
-        List<Reading> readings = new ArrayList<>(namedProcesses());
+    public List<Layout> layouts() {
+        List<Layout> layouts = new ArrayList<>(namedProcesses());
         if (report.firstLineOutOfOrder() > 0) {
-            String times = "the times, which contradict the order of the lines (first on line "
-                    + report.firstLineOutOfOrder() + ")";
-            readings.add(new Reading(Basis.STATED, times, List.of("order=time")));
+            String evidence =
+                    "the time on line " + report.firstLineOutOfOrder() + " contradicts the order of the lines";
+            layouts.add(new Layout(true, evidence, "do the times give the order?", List.of("order=time")));
         }
         for (String field : report.shadowed()) {
-            String subject = '"' + field + "\" where the field that is named in its place is null";
-            readings.add(new Reading(Basis.GUESSED, subject, List.of(field + "=" + field)));
+            String evidence = '"' + field + "\" is ignored where the field that is named in its place is null";
+            layouts.add(new Layout(false, evidence, "does \"" + field + "\" count too?", List.of(field + "=" + field)));
         }
-        if (report.hasIgnoredFields() || (ofViolation && readsAnAnswer())) {
-            for (List<String> rules : GuessingReader.groups(ofViolation ? guesses() : guessesOfPass(), ofViolation)) {
-                if (!rules.isEmpty() && !rules.equals(NAMED) && isWorthTrying(rules.get(0), ofViolation)) {
-                    readings.add(guessed(rules));
+        for (Field field : unused()) {
+            if (!isOfRows && isOtherClock(field)) {
+                String evidence = "the times in \"" + field.name() + "\" contradict the order of the lines";
+                layouts.add(new Layout(false, evidence, "do they give the order?", List.of("order=" + field.name())));
+            }
+        }
+        List<String> guess = report.hasIgnoredFields() ? guessedLayout() : List.of();
+        if (!guess.isEmpty() && !guess.equals(NAMED)) {
+            String names = guess.stream()
+                    .map(rule -> '"' + FieldRule.parse(rule).field() + '"')
+                    .distinct()
+                    .collect(Collectors.joining(", "));
+            boolean holdsOutcomes = guess.stream().anyMatch(rule -> rule.startsWith("outcome="));
+            String question = "is a part of each operation in " + names + "?";
+            layouts.add(new Layout(holdsOutcomes, "the check does not use " + names, question, guess));
+        }
+        return layouts;
+    }
+
+    private List<String> guessedLayout() {
+        try {
+            return guesses().layout();
+        } catch (IOException unreadable) {
+            return List.of();
+        }
+    }
+
+    /** Whether the field grows from each invocation to its completion, but not from each event to the next. */
+    private boolean isOtherClock(Field field) {
+        double[] times = new double[history.eventCount()];
+        for (int op = 0; op < history.size(); op++) {
+            double start = FieldRule.time(field.at(history.invokedRecord(op)));
+            times[history.invoked(op)] = start;
+            if (history.ended(op) != History.NEVER) {
+                times[history.ended(op)] = FieldRule.time(field.at(history.endedRecord(op)));
+                if (!(times[history.ended(op)] > start) || history.invokedNanos(op) >= 0) {
+                    return false;
                 }
             }
         }
-        if (namesLocks()) {
-            String subject = "the values of acquire and release, which may name several locks";
-            readings.add(new Reading(
-                    Basis.CONVENTION, subject, List.of("key=" + guesses().field("value"))));
-        }
-        return readings;
+        double[] known = Arrays.stream(times).filter(time -> time > 0).toArray();
+        return IntStream.range(1, known.length).anyMatch(at -> known[at] < known[at - 1]);
     }
 
     @Override
-    public String resultField() throws IOException {
-        return guesses().resultField();
+    public synchronized List<Field> unused() {
+        if (unused == null) {
+            unused = report.hasIgnoredFields() ? readUnused() : List.of();
+        }
+        return unused;
+    }
+
+    private List<Field> readUnused() {
+        try {
+            Table all = table();
+            Set<String> names = new LinkedHashSet<>();
+            if (isOfRows) {
+                Rows rows = new Rows(all);
+                rows.headers().forEach(header -> names.addAll(header.ignored()));
+                names.removeIf(name -> holdsDurations(rows, name));
+            } else {
+                all.names().stream().filter(name -> !JepsenEvents.isField(name)).forEach(names::add);
+            }
+            Table flat = all.flattened(names, FieldSample::isStruct);
+            // Versions and tokens have rules of their own, and no rule could settle a doubt about an unprintable name.
+            return flat.names().stream()
+                    .filter(name -> names.contains(name) || names.contains(name.split("\\.", 2)[0]))
+                    .filter(name -> FieldRule.isPrintable(name) && !name.matches("(?i)version|token|fenc.*|.*:.*"))
+                    .map(name -> new Field(name, contents(flat, name)))
+                    .toList();
+        } catch (IOException unreadable) {
+            return List.of(); // The table was dropped for lack of memory, and its file is gone.
+        }
+    }
+
+    /** Whether a column repeats the time from the start of each row to its end, in this unit or another. */
+    private static boolean holdsDurations(Rows rows, String name) {
+        return DoubleStream.of(1, 1e-3, 1e-6, 1e3)
+                .anyMatch(factor -> rows.stream()
+                        .filter(row -> row.text(Column.END) != null)
+                        .limit(FieldSample.FIRST)
+                        .allMatch(row -> {
+                            double stated = FieldRule.time(row.text(name));
+                            double exact = factor
+                                    * (FieldRule.time(String.valueOf(row.text(Column.END)))
+                                            - FieldRule.time(String.valueOf(row.text(Column.START))));
+                            return stated > 0
+                                    && (stated == Math.floor(exact)
+                                            || Math.abs(stated - exact) <= Math.min(0.5, exact / 10));
+                        }));
+    }
+
+    private static IntFunction<String> contents(Table table, String name) {
+        var field = table.field(name);
+        return record -> {
+            synchronized (table.cells()) {
+                return FieldRule.text(field.get(record));
+            }
+        };
+    }
+
+    private synchronized Table table() throws IOException {
+        table = table == null ? report.source().table() : table;
+        return table;
+    }
+
+    @Override
+    public String nameOf(String meaning) {
+        try {
+            return meaning.equals("error")
+                    ? meaning
+                    : meaning.equals("output")
+                            ? guesses().resultField()
+                            : guesses().field(meaning);
+        } catch (IOException unreadable) {
+            return meaning;
+        }
     }
 
     private synchronized FieldGuesses guesses() throws IOException {
-        guesses = guesses == null ? GuessingReader.guesses(report.source()) : guesses;
+        guesses = guesses == null ? new FieldGuesses(FieldSample.of(table(), FieldSample.FIRST)) : guesses;
         return guesses;
     }
 
-    /** A column that takes many values from the start, such as a latency, marks no outcome in a later row either. */
-    private FieldGuesses guessesOfPass() throws IOException {
-        if (report.format() != Format.CSV || history.size() <= FieldSample.FIRST) {
-            return guesses();
-        }
-        FieldGuesses first = GuessingReader.guesses(report.source(), FieldSample.FIRST);
-        boolean allVary = first.fieldsWithoutMeaning().stream()
-                .allMatch(field -> first.contents(field).size() > FieldGuesses.MOST_WORDS
-                        && first.where(r -> first.cell(r, field).isEmpty()).isEmpty());
-        return allVary ? first : guesses();
-    }
-
-    private List<Reading> namedProcesses() {
+    private List<Layout> namedProcesses() {
         return history.events().stream()
                 .filter(event -> event.type().equals("ok") && !event.process().equals("nemesis"))
                 .limit(1)
-                .map(event -> "the operations of named processes, such as the " + event.f() + " by \"" + event.process()
-                        + "\" at index " + event.index())
-                .map(subject -> new Reading(Basis.STATED, subject, NAMED))
+                .map(event -> "the check ignores named processes, such as \"" + event.process() + "\" with #"
+                        + event.index() + " " + event.f())
+                .map(evidence -> new Layout(true, evidence, "are named processes clients?", NAMED))
                 .toList();
-    }
-
-    /** Less certainty cannot convict, and a guess that a word of unknown meaning is a refusal is too weak to acquit. */
-    private boolean isWorthTrying(String text, boolean ofViolation) {
-        FieldRule rule = FieldRule.parse(text);
-        return ofViolation
-                ? !rule.meaning().equals("fail") || rule.namedOutcome() != null
-                : !rule.meaning().equals("info") && !"".equals(rule.content());
-    }
-
-    private Reading guessed(List<String> rules) throws IOException {
-        FieldRule first = FieldRule.parse(rules.get(0));
-        String names = rules.stream()
-                .map(rule -> '"' + FieldRule.parse(rule).field() + '"')
-                .distinct()
-                .collect(Collectors.joining(", "));
-        if (first.content() == null) {
-            boolean holdsOutcomes = rules.stream().anyMatch(rule -> rule.startsWith("outcome="));
-            String subject = first.meaning().equals("order") ? "the times in " : "the meaning of ";
-            return new Reading(holdsOutcomes ? Basis.STATED : Basis.GUESSED, subject + names, rules);
-        }
-        return first.field().equals(resultField())
-                ? new Reading(
-                        Basis.CONVENTION, "that \"" + first.content() + "\" in " + names + " may be no value", rules)
-                : new Reading(Basis.GUESSED, "how " + names + " varies with the outcome", rules);
-    }
-
-    /** Whether one of the first results that nothing wrote is a word such as NotFound or timeout. */
-    private boolean readsAnAnswer() {
-        BitSet written = new BitSet();
-        IntStream.range(0, history.size())
-                .filter(op -> !history.f(op).equals(Operation.READ))
-                .forEach(op -> written.set(history.argument(op)));
-        return IntStream.range(0, history.size())
-                .filter(op -> history.outcome(op) == Outcome.OK)
-                .map(history::result)
-                .filter(result -> result != Values.NULL && !written.get(result))
-                .distinct()
-                .limit(FieldGuesses.MOST_WORDS)
-                .anyMatch(result ->
-                        Answers.meaning(FieldRule.text(history.values().get(result))) != null);
-    }
-
-    /** Whether operations on a lock have no key, but values that differ, that acquires have too, and that are not processes. */
-    private boolean namesLocks() {
-        if (history.keys().size() > 1 || !history.functions().contains("acquire")) {
-            return false;
-        }
-        BitSet acquired = new BitSet();
-        BitSet named = new BitSet();
-        boolean namesOwners = true;
-        for (int op = 0; op < history.size(); op++) {
-            named.set(history.argument(op));
-            if (history.f(op).equals("acquire")) {
-                acquired.set(history.argument(op));
-            }
-            namesOwners &=
-                    Long.valueOf(history.process(op)).equals(history.values().get(history.argument(op)));
-        }
-        return !namesOwners && named.equals(acquired) && !named.get(Values.NULL) && named.cardinality() > 1;
     }
 }

@@ -142,6 +142,19 @@ public final class BankReads {
         return null;
     }
 
+    /** Names the first transfer that may have taken effect, unless a read had completed before it began. */
+    public static @Nullable String earlyTransfer(History history) {
+        int firstRead = History.NEVER;
+        for (int row = 0; row < history.size() && history.invoked(row) < firstRead; row++) {
+            if (history.f(row).equals("transfer") && history.outcome(row) != Outcome.FAIL) {
+                return "no read precedes #" + history.index(row) + " transfer, so an early loss would go unnoticed";
+            } else if (history.f(row).equals(Operation.READ) && history.outcome(row) == Outcome.OK) {
+                firstRead = Math.min(firstRead, history.completed(row));
+            }
+        }
+        return null;
+    }
+
     /** A map is no refusal: Jepsen's completions repeat the transfer, and some add fields to it. */
     private boolean mayBeRefused(int row) {
         Object result = history.result(row) == history.argument(row)

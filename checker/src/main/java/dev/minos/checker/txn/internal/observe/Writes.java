@@ -21,6 +21,7 @@ public final class Writes {
     private final Ints keys = new Ints();
     private final Ints previous = new Ints();
     private final BitSet intermediate = new BitSet();
+    private final boolean isOfRegisters;
     private final BitSet ok = new BitSet();
     private long[] values = new long[16];
 
@@ -31,6 +32,7 @@ public final class Writes {
     Writes(History history, TransactionModel model, Symbols symbols) {
         this.history = history;
         this.symbols = symbols;
+        isOfRegisters = model == TransactionModel.RW_REGISTER;
         first = new int[history.size() + 1];
         Ints latestByKey = new Ints();
         for (int row = 0; row < history.size(); row++) {
@@ -98,7 +100,8 @@ public final class Writes {
                     transaction(write),
                     "writes " + symbols.valueText(values[write]) + " to " + symbols.keyText(key(write))
                             + ", as the one at index " + history.index(transaction(other))
-                            + " does; each value may go to a key only once");
+                            + " does; each value may go to a key only once"
+                            + (isOfRegisters ? ". For repeated values, use --model multi-register" : ""));
         }
     }
 

@@ -1,0 +1,203 @@
+package dev.minos.checker.internal.doubt;
+
+import static dev.minos.checker.Doubt.Kind.FIELDS;
+import static dev.minos.checker.Doubt.Kind.UNUSED_RESULTS;
+
+import dev.minos.checker.CheckResult;
+import dev.minos.checker.Doubt;
+import dev.minos.checker.Models;
+import dev.minos.checker.Validity;
+import dev.minos.checker.internal.doubt.HistoryFacts.Role;
+import dev.minos.checker.internal.doubt.WordReading.Meaning;
+import dev.minos.history.History;
+import dev.minos.history.Outcome;
+import dev.minos.history.Values;
+import dev.minos.history.internal.column.Ground;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Searches for meanings of unused words, and for a key, under which a violation disappears. Each step reads one word of
+ * the present counterexample in another way. No step weakens an operation that the file or a word acknowledges. One thread.
+ */
+final class Acquittals {
+    private static final int MOST_TRIALS = 64;
+
+    private final Question question;
+    private final History history;
+    private final HistoryFacts evidence;
+    private final List<WordReading> readings = new ArrayList<>();
+    private final Set<Set<WordReading>> tried = new HashSet<>();
+
+    private Acquittals(Question question) {
+        this.question = question;
+        this.history = question.history;
+        this.evidence = question.evidence();
+        if (!question.ignores(FIELDS)) {
+            for (FieldWords field : FieldWords.ofResponses(history)) {
+                Set<String> usual = field.usual(question);
+                if (!field.isContext(question, usual)) {
+                    // Free text, such as a message, says something by being there.
+                    boolean isFreeText = usual.equals(Set.of(""))
+                            && field.byWord(history, FieldWords.MOST_WORDS).isEmpty();
+                    suppose(isFreeText ? field.presence() : field, usual);
+                }
+            }
+            supposeTimeouts();
+        }
+        if (!question.ignores(UNUSED_RESULTS)) {
+            UnusedResults results = new UnusedResults(question);
+            suppose(results.codes(), Set.of());
+            add(new FieldWords("output", false, results::word), results.withOtherValue(), Meaning.MISMATCH);
+        }
+    }
+
+    static @Nullable Doubt find(Question question) {
+        Acquittals search = new Acquittals(question);
+        List<WordReading> found = search.explain(question.history, question.result, List.of());
+        if (found != null) {
+            return search.ask(found);
+        }
+        for (KeyReadings key : question.ignores(FIELDS) ? List.<KeyReadings>of() : KeyReadings.of(question)) {
+            search.tried.clear();
+            History keyed = key.history();
+            List<WordReading> others = search.explain(keyed, question.check(keyed), List.of());
+            if (others != null) {
+                return key.ask(question.result, others.isEmpty() ? Validity.VALID : Validity.UNKNOWN);
+            }
+        }
+        return null;
+    }
+
+    /** {@link #find} covers the results too, unless it is not called. */
+    static @Nullable Doubt ofResultsAlone(Question question) {
+        return question.ignores(FIELDS) ? find(question) : null;
+    }
+
+    private void suppose(FieldWords field, Set<String> usual) {
+        Map<String, BitSet> byWord = field.byWord(history, field.isUnused() ? FieldWords.MOST_WORDS : MOST_TRIALS);
+
+        Acknowledgements acknowledgements = new Acknowledgements(question, field, byWord, usual);
+        byWord.forEach((word, ops) -> {
+            boolean isUsual =
+                    usual.contains(word) || (word.isEmpty() && !field.isUnused() && !evidence.has(ops, Role.QUERY));
+            boolean acknowledges = isUsual || acknowledgements.isOfWrites(word);
+            boolean hasWrites = evidence.has(ops, Role.WRITE);
+            boolean hasQueries = evidence.has(ops, Role.QUERY);
+            if (!hasWrites || acknowledges) {
+                supposeResponse(field, ops, isUsual, hasWrites);
+            }
+            boolean isAssumed = ops.stream().allMatch(op -> history.ground(op) == Ground.ASSUMED);
+            if (!acknowledges && isAssumed && (hasWrites || hasQueries) && (field.isUnused() || !word.isEmpty())) {
+                add(field, ops, Meaning.INFO);
+            } else if (!isUsual && (hasWrites ? !word.isEmpty() || !acknowledges : !hasQueries)) {
+                add(field, ops, Meaning.FAIL);
+            }
+        });
+    }
+
+    /** A word that is no fault may say what an operation found. */
+    private void supposeResponse(FieldWords field, BitSet ops, boolean isUsual, boolean hasWrites) {
+        int first = ops.nextSetBit(0);
+        BitSet compareAndSets = HistoryFacts.among(ops, op -> evidence.role(op) == Role.CAS);
+        // Go records false for a flag that does not concern an operation, so each function may mean something else by
+        // it.
+        boolean isUnset = field.isUnused() && field.at(first).matches("|false");
+        if (isUnset || compareAndSets.equals(ops)) {
+            add(field, compareAndSets, Meaning.MISMATCH);
+        }
+        if (!isUsual && !field.saysTimeout(first) && !compareAndSets.equals(ops)) {
+            BitSet withResult =
+                    HistoryFacts.among(ops, op -> evidence.role(op) == Role.QUERY && history.result(op) != Values.NULL);
+            add(field, isUnset || hasWrites ? withResult : ops, Meaning.ABSENT);
+        }
+    }
+
+    /** A flag of success is false after a timeout too. An error tells such operations from the other failures. */
+    private void supposeTimeouts() {
+        BitSet failed = evidence.where(op -> history.ground(op) == Ground.FLAG && history.outcome(op) == Outcome.FAIL);
+        FieldWords errors = new FieldWords("error", false, history::error);
+        for (BitSet ops : ErrorShapes.groups(history, errors, failed, FieldWords.MOST_WORDS)) {
+            boolean hasError = history.error(ops.nextSetBit(0)) != null;
+            if (evidence.has(ops, Role.WRITE) || (hasError && evidence.has(ops, Role.DELETE))) {
+                add(hasError ? errors : FieldWords.FALSE_OUTCOME, ops, Meaning.INFO);
+            }
+        }
+    }
+
+    private void add(FieldWords field, BitSet ops, Meaning meaning) {
+        if (!ops.isEmpty()) {
+            readings.add(new WordReading(question, field, ops, meaning));
+        }
+    }
+
+    /** Extends the readings that were {@code made} until the history passes; null if it does not. */
+    private @Nullable List<WordReading> explain(History read, CheckResult result, List<WordReading> made) {
+        if (result.validity() != Validity.INVALID || readings.isEmpty()) {
+            return result.validity() == Validity.VALID ? made : null;
+        }
+        BitSet cited = evidence.cited(result);
+        for (WordReading next : readings) {
+            List<WordReading> more =
+                    Stream.concat(made.stream(), Stream.of(next)).toList();
+            // Only the counterexample of a register names all that it needs, except for a write that seemed to fail.
+            boolean matters = next.ops().intersects(cited)
+                    || !Models.register(question.options.model())
+                    || question.model() == null
+                    || history.outcome(next.ops().nextSetBit(0)) == Outcome.FAIL;
+            if (matters
+                    && made.stream()
+                            .noneMatch(one -> one.ops().intersects(next.ops())
+                                    && one.field().equals(next.field()))
+                    && keepsACas(more)
+                    && tried.size() < MOST_TRIALS
+                    && tried.add(Set.copyOf(more))) {
+                History other = next.applyTo(read);
+                List<WordReading> found = explain(other, question.check(other), more);
+                if (found != null) {
+                    return found;
+                }
+            }
+        }
+        return null;
+    }
+
+    /** A word that only compare-and-sets have may mean a failure only if another word is left for their successes. */
+    private boolean keepsACas(List<WordReading> made) {
+        BitSet left = evidence.where(op -> history.outcome(op) == Outcome.OK && evidence.role(op) == Role.CAS);
+        made.forEach(reading -> left.andNot(reading.ops()));
+        return !left.isEmpty()
+                || made.stream()
+                        .noneMatch(one -> one.meaning() == Meaning.FAIL
+                                && one.ops().stream().allMatch(op -> evidence.role(op) == Role.CAS));
+    }
+
+    /** Asks about one word at a time, so that each answer is true or false as a whole. */
+    private Doubt ask(List<WordReading> found) {
+        WordReading first = found.get(0);
+        Validity then = found.size() == 1 ? Validity.VALID : Validity.UNKNOWN;
+        int op = first.shown(question.result);
+        boolean isResult =
+                first.field().name().equals("output") && !first.field().isUnused();
+        Doubt.Kind kind = isResult ? UNUSED_RESULTS : FIELDS;
+        if (first.meaning() == Meaning.INFO
+                && history.outcome(op) == Outcome.OK
+                && !evidence.has(first.ops(), Role.WRITE)
+                && !first.field().saysTimeout(op)) {
+            // A word that no write shares is more often a response than a fault.
+            WordReading absent = first.as(Meaning.ABSENT);
+            var answers = List.of(
+                    new Doubt.Answer(absent.action(op), absent.check().validity()),
+                    new Doubt.Answer(first.action(op), then));
+            return new Doubt(kind, Validity.INVALID, first.evidence(op), absent.text(op), answers);
+        }
+        Meaning asRead = history.outcome(op) == Outcome.OK ? Meaning.OK : Meaning.FAIL;
+        return first.ask(kind, question.result, then, first.denial(kind, asRead));
+    }
+}

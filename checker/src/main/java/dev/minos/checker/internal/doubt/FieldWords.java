@@ -1,0 +1,150 @@
+package dev.minos.checker.internal.doubt;
+
+import dev.minos.history.History;
+import dev.minos.history.Outcome;
+import dev.minos.history.internal.column.Origin;
+import dev.minos.history.internal.format.FieldRule;
+import dev.minos.history.internal.format.OutcomeWords;
+import dev.minos.history.internal.rows.Header;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one field says about each operation of a history.
+ *
+ * @param name its name in the file if it is unused, and otherwise its meaning for {@code --field}
+ * @param words gives the content for an operation; empty if there is none, and null if it is known what it means
+ */
+record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> words) {
+    /** A field with more different words than this holds no outcomes. */
+    static final int MOST_WORDS = 8;
+
+    static final FieldWords FALSE_OUTCOME = new FieldWords("outcome", false, op -> "false");
+
+    /** The fields that the reader did not use, as the invocations have them. */
+    static List<FieldWords> ofRequests(History history) {
+        return unused(history).stream()
+                .map(field -> new FieldWords(field.name(), true, op -> field.at(history.invokedRecord(op))))
+                .toList();
+    }
+
+    /** The same for the completions, without the fields in which an event only repeats its invocation. */
+    static List<FieldWords> ofResponses(History history) {
+        return unused(history).stream()
+                .map(field -> new FieldWords(field.name(), true, op -> {
+                    int record = history.origin().isOfRows() ? history.invokedRecord(op) : history.endedRecord(op);
+                    boolean isOpen = record >= 0 && !history.ground(op).isRuled();
+                    String word = isOpen ? field.at(record) : null;
+                    int request = history.invokedRecord(op);
+                    return word == null || FieldRule.isBoolean(word) || request == record
+                            ? word
+                            : word.equals(field.at(request)) ? "" : word;
+                }))
+                .toList();
+    }
+
+    private static List<Origin.Field> unused(History history) {
+        Origin.File file = history.origin().file();
+        return file == null ? List.of() : file.unused();
+    }
+
+    String at(int op) {
+        String word = words.apply(op);
+        return word == null ? "" : word;
+    }
+
+    /** The same field with one word for every content. */
+    FieldWords presence() {
+        return new FieldWords(name, isUnused, op -> at(op).isEmpty() ? words.apply(op) : "…");
+    }
+
+    /** Whether the word is one that the formats document for an indeterminate outcome. */
+    boolean saysTimeout(int op) {
+        return OutcomeWords.of(Header.plain(at(op))) == Outcome.INFO;
+    }
+
+    /** The successful operations by their words; empty if there are more than {@code most} words. */
+    Map<String, BitSet> byWord(History history, int most) {
+        Map<String, BitSet> byWord = new LinkedHashMap<>();
+        for (int op = 0; op < history.size() && byWord.size() <= most; op++) {
+            String word = history.outcome(op) == Outcome.OK ? words.apply(op) : null;
+            if (word != null) {
+                byWord.computeIfAbsent(word, unused -> new BitSet()).set(op);
+            }
+        }
+        return byWord.size() > most ? Map.of() : byWord;
+    }
+
+    /** The words of queries that returned data, which cannot mean a failure. It stops at three. */
+    Set<String> usual(Question question) {
+        Set<String> usual = new HashSet<>();
+        for (int op = 0; op < question.history.size() && usual.size() < 3; op++) {
+            if (!usual.contains(at(op)) && question.evidence().returnsData(op)) {
+                usual.add(at(op));
+            }
+        }
+        return usual;
+    }
+
+    /** Whether each process keeps to one content, or each content to one process. */
+    boolean followsProcess(History history) {
+        Map<Integer, String> contents = new HashMap<>();
+        Map<String, Integer> users = new HashMap<>();
+        boolean isByProcess = true;
+        boolean isByContent = true;
+        for (int op = 0; op < history.size() && (isByProcess || isByContent); op++) {
+            String content = at(op);
+            int process = history.process(op);
+            isByProcess &= content.equals(contents.computeIfAbsent(process, first -> content));
+            isByContent &= process == users.computeIfAbsent(content, first -> process);
+        }
+        // If most operations have a process of their own, that says nothing.
+        return contents.size() > 1 && (isByContent || (isByProcess && 2 * contents.size() <= history.size() + 1));
+    }
+
+    /** How the content changes from each operation to the next. */
+    Changes changes(History history) {
+        Map<String, Integer> counts = new HashMap<>();
+        int changes = 0;
+        String previous = at(0);
+        for (int op = 0; op < history.size(); op++) {
+            String content = at(op);
+            counts.merge(content, 1, Integer::sum);
+            changes += content.equals(previous) ? 0 : 1;
+            previous = content;
+        }
+        double byChance = counts.values().stream()
+                .mapToDouble(count -> count * (1 - (double) count / history.size()))
+                .sum();
+        return new Changes(changes >= counts.size(), 3 * changes < byChance);
+    }
+
+    /**
+     * @param comeBack whether some content comes back after another
+     * @param areRare whether there are less than a third of those of a random order
+     */
+    record Changes(boolean comeBack, boolean areRare) {
+        boolean followTime() {
+            return !comeBack || areRare;
+        }
+    }
+
+    /** Whether it describes the circumstances of operations, not their outcomes. A short history cannot show that. */
+    boolean isContext(Question question, Set<String> usual) {
+        History history = question.history;
+        if (usual.size() > 2 || history.size() <= MOST_WORDS) {
+            return usual.size() > 2;
+        }
+        // A burst of timeouts follows the time too, but then no read succeeds.
+        Changes changes = changes(history);
+        return followsProcess(history)
+                || (usual.size() == 1 ? changes.areRare() && !question.isViolated() : changes.followTime());
+    }
+}
