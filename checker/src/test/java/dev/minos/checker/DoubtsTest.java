@@ -203,6 +203,44 @@ final class DoubtsTest {
     }
 
     @Test
+    void aFalseFlagBesideAStatedOkMayBeARefusal(@TempDir Path directory) throws IOException {
+        String rows = "f,value,start,end,outcome,applied\nput,a,1,2,ok,true\nput,b,3,4,ok,false\nget,b,5,6,ok,true\n";
+        Path file = Files.writeString(directory.resolve("history"), rows);
+        assertEquals(Validity.UNKNOWN, check(file).validity());
+        assertEquals(Validity.INVALID, check(file, "fail=applied:false").validity());
+    }
+
+    @Test
+    void aWriteWhoseValueIsOnlyInItsCompletion() {
+        clients.invoke(1, "write", "k").ok(1, 1).invoke(2, "read", "k").ok(2);
+        clients.invoke(1, "write", "k", 2).ok(1, 2);
+        assertTrue(reason("kv").contains("has a value only in its completion"), reason("kv"));
+    }
+
+    @Test
+    void anUnknownWordThatIsReadMayBeStatedToBeAValue(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("history"), "f,value,start,end\nput,apple,1,2\nget,appl,3,4\n");
+        assertTrue(String.valueOf(check(file).reason()).contains("--field ok=value:appl"), check(file)::reason);
+        assertEquals(Validity.INVALID, check(file, "ok=value:appl").validity());
+    }
+
+    /** Each round has a refused update with a result of its own. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "cas,%2$d,%1$d,%1$d,%1$d1,%1$d2;cas,0,%1$d,%2$d,%1$d3,%1$d4;get,,,%2$d,%1$d5,%1$d6",
+                "put,%2$d,,OK,%1$d1,%1$d2;put,0,,busy with request %1$d,%1$d3,%1$d4;get,,,%2$d,%1$d5,%1$d6"
+            })
+    void manyDifferentRefusalsConvictNoStore(String round, @TempDir Path directory) throws IOException {
+        StringBuilder rows = new StringBuilder("f,value,expected,output,start,end\nput,100,,OK,1,2\n");
+        for (int value = 100; value < 200; value++) {
+            rows.append(round.formatted(value, value + 1).replace(';', '\n')).append('\n');
+        }
+        Path file = Files.writeString(directory.resolve("history"), rows);
+        assertEquals(Validity.UNKNOWN, check(file).validity());
+    }
+
+    @Test
     void balancesAreNoFields(@TempDir Path directory) throws IOException {
         StringBuilder rows = new StringBuilder();
         for (int i = 1; i <= 12; i++) {

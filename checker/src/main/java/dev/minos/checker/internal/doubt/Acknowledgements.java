@@ -106,11 +106,13 @@ final class Acknowledgements {
             boolean isBest = word.getKey().equals(best(words))
                     && !(words.containsKey("") && !field.isUnused())
                     && (words.size() == 1 || ops.cardinality() > 1);
+            // A stated ok may only say that a response came, if a flag that holds for successful reads is false.
+            boolean isDenied = word.getKey().equals("false") && usual.contains("true");
             boolean isHarmless = field.isUnused()
                     ? isBest
                             || usual.contains(word.getKey())
                             || read(ops) >= READ_ENOUGH
-                            || history.ground(ops.nextSetBit(0)) != Ground.ASSUMED
+                            || (history.ground(ops.nextSetBit(0)) != Ground.ASSUMED && !isDenied)
                     : word.getKey().isEmpty() || (isBest && !word.getKey().equals("false"));
             Doubt doubt =
                     isHarmless ? null : new WordReading(question, field, ops, Meaning.FAIL).ofPass(kind, Meaning.OK);

@@ -15,9 +15,11 @@ import dev.minos.history.Values;
 import dev.minos.history.internal.column.Ground;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +55,13 @@ final class Acquittals {
         }
         if (!question.ignores(UNUSED_RESULTS)) {
             UnusedResults results = new UnusedResults(question);
+            BitSet refused = results.withOtherValue();
+            // Values that compare-and-sets found are many words, which would use up the trials one by one.
+            boolean areValues = refused.stream().anyMatch(op -> evidence.isWritten(history.result(op)));
+            FieldWords output = new FieldWords("output", false, results::word);
+            add(output, areValues ? refused : new BitSet(), Meaning.MISMATCH);
             suppose(results.codes(), Set.of());
-            add(new FieldWords("output", false, results::word), results.withOtherValue(), Meaning.MISMATCH);
+            add(output, areValues ? new BitSet() : refused, Meaning.MISMATCH);
         }
     }
 
@@ -84,7 +91,11 @@ final class Acquittals {
         Map<String, BitSet> byWord = field.byWord(history, field.isUnused() ? FieldWords.MOST_WORDS : MOST_TRIALS);
 
         Acknowledgements acknowledgements = new Acknowledgements(question, field, byWord, usual);
-        byWord.forEach((word, ops) -> {
+        // A word that seems to acknowledge writes is the last one to ask about.
+        List<String> words = new ArrayList<>(byWord.keySet());
+        words.sort(Comparator.comparing(acknowledgements::isOfWrites));
+        for (String word : words) {
+            BitSet ops = Objects.requireNonNull(byWord.get(word));
             boolean isUsual =
                     usual.contains(word) || (word.isEmpty() && !field.isUnused() && !evidence.has(ops, Role.QUERY));
             boolean acknowledges = isUsual || acknowledgements.isOfWrites(word);
@@ -99,7 +110,7 @@ final class Acquittals {
             } else if (!isUsual && (hasWrites ? !word.isEmpty() || !acknowledges : !hasQueries)) {
                 add(field, ops, Meaning.FAIL);
             }
-        });
+        }
     }
 
     /** A word that is no fault may say what an operation found. */
@@ -187,6 +198,7 @@ final class Acquittals {
                 first.field().name().equals("output") && !first.field().isUnused();
         Doubt.Kind kind = isResult ? UNUSED_RESULTS : FIELDS;
         if (first.meaning() == Meaning.INFO
+                && !isResult
                 && history.outcome(op) == Outcome.OK
                 && !evidence.has(first.ops(), Role.WRITE)
                 && !first.field().saysTimeout(op)) {

@@ -115,6 +115,11 @@ final class UnusedResults {
     }
 
     private @Nullable Doubt unexplained() {
+        int late = withValueInCompletion();
+        if (late >= 0) {
+            return UNUSED_RESULTS.ofPass(evidence.name(late) + " has a value only in its completion" + returned(late)
+                    + ", so it counts as a write of nil; record the value in the invocation");
+        }
         BitSet codes = new BitSet();
         Set<String> returning = new HashSet<>();
         BitSet previous = new BitSet();
@@ -156,6 +161,12 @@ final class UnusedResults {
                 "output", false, op -> codes.get(op) && !(fits && returning.contains(history.f(op))) ? word(op) : null);
         return new Acknowledgements(question, field, field.byWord(history, Integer.MAX_VALUE), Set.of())
                 .refusal(UNUSED_RESULTS);
+    }
+
+    /** Returns a write without a value if only such writes have results, and otherwise -1. */
+    private int withValueInCompletion() {
+        BitSet writes = HistoryFacts.among(unused, op -> history.f(op).equals(Operation.WRITE));
+        return writes.stream().allMatch(op -> history.argument(op) == Values.NULL) ? writes.nextSetBit(0) : -1;
     }
 
     private Doubt ask(BitSet open, @Nullable CheckResult trial) {
@@ -217,6 +228,12 @@ final class UnusedResults {
                 .filter(op -> counts.getOrDefault(history.result(op), 0) == 1)
                 .filter(op -> evidence.isRead(op) || counts.size() > FieldWords.MOST_WORDS)
                 .forEach(op -> ofIdentifiers.merge(HistoryFacts.kind(word(op)), 1, Integer::sum));
+        Set<String> readKinds = new HashSet<>();
+        if (!ofIdentifiers.isEmpty()) {
+            evidence.where(op -> history.outcome(op) == Outcome.OK && evidence.isRead(op)).stream()
+                    .filter(op -> evidence.role(op) != HistoryFacts.Role.QUERY)
+                    .forEach(op -> readKinds.add(HistoryFacts.kind(word(op))));
+        }
         boolean hasFile = history.origin().file() != null;
         return new FieldWords("output", false, op -> {
             if (evidence.role(op) == HistoryFacts.Role.QUERY) {
@@ -226,12 +243,18 @@ final class UnusedResults {
                 return stated.contains(word) ? null : word;
             }
             boolean isSingle = counts.getOrDefault(history.result(op), 0) == 1;
+            String kind = HistoryFacts.kind(word(op));
+            boolean isUnique = isSingle && ofIdentifiers.getOrDefault(kind, 0) >= 3;
+            if (isUnique && kind.contains("a") && !readKinds.isEmpty() && !readKinds.contains(kind)) {
+                // No write that was read has such a result, so these may be errors that name their request.
+                return word(op).replaceFirst("(?s)\\P{L}.*", "") + "…";
+            }
             boolean isOther = isToken(op)
                     ? isSingle && number(op) != 0
                     : (evidence.role(op) != HistoryFacts.Role.CAS
                                     && (isFlagOfDelete(history, op) || evidence.isWritten(history.result(op)))
                                     && !(number(op) == 0 || number(op) == 1))
-                            || (isSingle && ofIdentifiers.getOrDefault(HistoryFacts.kind(word(op)), 0) >= 3);
+                            || isUnique;
             return unused.get(op) && isOther ? null : word(op);
         });
     }

@@ -109,7 +109,7 @@ record WordReading(Question question, FieldWords field, BitSet ops, Meaning mean
     }
 
     private String subject(int op) {
-        String word = '"' + Phrases.shortened(field.at(op)) + '"';
+        String word = Phrases.value(Phrases.shortened(field.at(op)));
         if (field.isUnused()) {
             return (field.at(op).isEmpty() ? "an empty " : word + " in ") + '"' + Phrases.shortened(field.name()) + '"';
         }
