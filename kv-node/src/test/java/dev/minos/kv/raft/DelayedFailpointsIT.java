@@ -1,5 +1,6 @@
 package dev.minos.kv.raft;
 
+import static java.util.stream.Collectors.toMap;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.failpoint.Point;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,7 +102,11 @@ final class DelayedFailpointsIT {
             cluster.change("/remove", "{\"id\":\"" + joiner + "\"}");
             cluster.kill(joiner);
             // The next trial must not begin with the backlog of this one.
-            awaitCommits(founders);
+            long newest = founders.stream().mapToLong(cluster::applied).max().orElseThrow();
+            cluster.await(
+                    describe("the founders catch up afterwards"),
+                    patience(),
+                    () -> founders.stream().allMatch(id -> cluster.applied(id) >= newest));
         }
 
         private String launchJoiner() throws IOException {
@@ -115,13 +121,20 @@ final class DelayedFailpointsIT {
             return id;
         }
 
-        /** The slowed nodes must get further too. */
+        /** The slowed nodes must get further too. One that takes a batch in 15 s is slower than the writers, and stays behind. */
         private void awaitCommits(List<String> nodes) {
-            long goal = nodes.stream().mapToLong(cluster::applied).max().orElseThrow() + 15;
+            long newest = nodes.stream().mapToLong(cluster::applied).max().orElseThrow();
+            long mostAhead = isSlowerThanWriters() ? 200 : Integer.MAX_VALUE;
+            Map<String, Long> goals = nodes.stream()
+                    .collect(toMap(id -> id, id -> Math.min(newest + 15, cluster.applied(id) + mostAhead)));
             cluster.await(
                     describe("commits advance"),
                     patience(),
-                    () -> nodes.stream().allMatch(id -> cluster.applied(id) >= goal));
+                    () -> nodes.stream().allMatch(id -> cluster.applied(id) >= goals.getOrDefault(id, newest)));
+        }
+
+        private boolean isSlowerThanWriters() {
+            return point == Point.APPENDS && delay.toSeconds() >= 15;
         }
 
         /** A transfer to a slowed node may fail, but the cluster must go on. */
