@@ -116,7 +116,7 @@ class RolesTest {
         assertEquals("postgres-replica", system);
         assertEquals(
                 Map.of("user", "shop", "password", "hunter2", "database", "postgres"), layout.login(system, "sql"));
-        assertEquals("pw=*** hunter22", layout.roles.masked("pw=hunter2 hunter22"));
+        assertEquals("pw=*** ***2", layout.roles.masked("pw=hunter2 hunter22"));
     }
 
     @Test

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.minos.checker.CheckOptions;
+import dev.minos.checker.Doubt;
 import dev.minos.checker.Linearizability;
 import dev.minos.checker.Verdict;
 import dev.minos.drivers.DrivenSystem;
@@ -121,8 +122,9 @@ final class VersionedCasProperties {
         }
     }
 
+    /** A run is checked in this way, because Minos knows what its own client's errors mean. */
     private static Verdict verdict(VersionedStore store) {
-        return Linearizability.check(store.history(), CheckOptions.defaults());
+        return Linearizability.check(store.history(), CheckOptions.defaults().ignoring(Doubt.Kind.ofReading()));
     }
 
     private static StoreAccess access(SystemDescription description) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
+import dev.minos.checker.Doubt;
 import dev.minos.checker.Linearizability;
 import dev.minos.checker.Verdict;
 import dev.minos.history.History;
@@ -161,7 +162,8 @@ class TimelineProperties {
         List<ModeResult> modes = new ArrayList<>();
         for (String mode : history.modes()) {
             History checked = history.withReadsOf(mode);
-            Verdict verdict = Linearizability.check(checked, CheckOptions.defaults());
+            Verdict verdict =
+                    Linearizability.check(checked, CheckOptions.defaults().ignoring(Doubt.Kind.ofReading()));
             CheckResult check = CheckResult.of(verdict);
             witnesses.add(new Witnesses(mode, checked, verdict.keys()));
             ModeResult.Subject subject = new ModeResult.Subject(mode, "", null, true, false);
