@@ -178,7 +178,8 @@ final class Acknowledgements {
         } else if (word.isEmpty() && !isFlag) {
             return true;
         } else if (words.size() > 1) {
-            return !isFlag && (usual.contains(word) || isShared);
+            // Go records false for a flag that does not concern a read, so only its true says something.
+            return isFlag ? word.equals("true") && usual.contains(word) : usual.contains(word) || isShared;
         }
         return usual.contains(word)
                 || isShared
