@@ -62,8 +62,10 @@ final class DescribedRunIT {
 
     @Test
     void aRefusalOfTheHealthyClusterConvictsNoStoreWithoutARuleOrAPreflight() throws IOException {
-        assertEquals(
-                ExitCode.AS_EXPECTED, run(Quirk.B_REJECTS_QUORUM_READS, text -> text, USUAL, "--no-preflight"), output);
+        // Half of the reads are refused, and a verdict needs enough of the others on a busy machine too.
+        int code = run(Quirk.B_REJECTS_QUORUM_READS, text -> text, USUAL, "--no-preflight", "--time", "2s");
+
+        assertEquals(ExitCode.AS_EXPECTED, code, output);
         assertTrue(output.contains("errors: [{status: 421, contains: 'ask a', means: fail"), output);
         JsonNode reads = new ObjectMapper().readTree(read("baseline.json")).at("/requests/consistent read");
         assertEquals("{\"servers\":[\"a\"],\"refusals\":[\"HTTP 421: ask #\"]}", reads.toString());
