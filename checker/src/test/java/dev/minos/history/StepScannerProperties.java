@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.internal.block.BlockOptions;
+import dev.minos.history.internal.block.ByteCursor;
 import dev.minos.history.internal.column.StepScanner;
 import dev.minos.history.internal.format.HistoryFile;
 import java.io.BufferedInputStream;
@@ -47,8 +48,8 @@ class StepScannerProperties {
     void theUsualStepsAreNotLeftToThem() {
         String steps =
                 "[[:r 1 nil] [:append :x 2] [:w \"k\" -3] [:r 1 [1 2]] [:r 1 [1 2 30]] [:r 1 [1 2 3]] [:r 1 []]]";
-        for (StepScanner.Syntax syntax : StepScanner.Syntax.values()) {
-            byte[] bytes = (syntax == StepScanner.Syntax.EDN ? steps : json(steps)).getBytes(StandardCharsets.UTF_8);
+        for (ByteCursor.Syntax syntax : ByteCursor.Syntax.values()) {
+            byte[] bytes = (syntax == ByteCursor.Syntax.EDN ? steps : json(steps)).getBytes(StandardCharsets.UTF_8);
             assertNotNull(new StepScanner(syntax).scan(bytes, 0, bytes.length), syntax.name());
         }
     }
