@@ -10,6 +10,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.internal.record.Reached;
 import dev.minos.scenario.internal.record.RunConditions;
+import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.verdict.Notes;
@@ -78,6 +79,11 @@ public final class RunResultBuilder {
         RunConditions conditions = new RunConditions(null, earlierScenarios, Map.of(), Reached.NONE);
         RunRecord recorded =
                 new RunRecord(notes, LostWrites.NONE, OnlineResult.NONE, operations, windows, List.of(), conditions);
-        return new RunResult(scenario, directory, took, new RunVerdict(conclusion, cause, sentence, modes, recorded));
+        return new RunResult(
+                scenario,
+                directory,
+                took,
+                new RunVerdict(conclusion, cause, sentence, modes, recorded),
+                Availability.NONE);
     }
 }

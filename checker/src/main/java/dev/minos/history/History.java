@@ -248,6 +248,11 @@ public final class History {
         return name(nodeNames, columns.node.get(i));
     }
 
+    /** Returns the node to which the client sent the request, which may have redirected it; null if not recorded. */
+    public @Nullable String askedNode(int i) {
+        return columns.askedNode.get(i) == NONE ? node(i) : name(nodeNames, columns.askedNode.get(i));
+    }
+
     /** The version the server returned, -1 without one. A hint: never to be trusted. */
     public long version(int i) {
         return columns.version.get(i);

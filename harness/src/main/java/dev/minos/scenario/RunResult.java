@@ -1,5 +1,6 @@
 package dev.minos.scenario;
 
+import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,9 +10,11 @@ import java.util.List;
  * The result of one scenario.
  *
  * @param directory where the run's files are
- * @param verdict not API: all that {@code verdict.json} is written from
+ * @param verdict not API: {@code verdict.json} is written from it and from {@code availability}
+ * @param availability not API; empty for an endless run, which keeps no history in memory
  */
-public record RunResult(Scenario scenario, Path directory, Duration took, RunVerdict verdict) {
+public record RunResult(
+        Scenario scenario, Path directory, Duration took, RunVerdict verdict, Availability availability) {
     public Conclusion conclusion() {
         return verdict.conclusion();
     }

@@ -267,7 +267,9 @@ public final class OutsideWorkloadTest {
         Scenario recorded = ScenarioFile.readRecorded(run.scenario());
         assertEquals(WorkloadKind.of(new Pairs("cycle")), recorded.workload().kind());
         assertNotEquals(WorkloadKind.of(new Pairs()), recorded.workload().kind());
-        assertEquals("repeatable-read", FailureKind.findings(run.path()).get(0).mode());
+        assertEquals(
+                "repeatable-read",
+                FailureKind.findings(new RecordedRun(run.path())).get(0).mode());
     }
 
     @Test

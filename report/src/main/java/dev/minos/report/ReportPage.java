@@ -18,9 +18,8 @@ import dev.minos.report.internal.section.NodesSection;
 import dev.minos.report.internal.section.RunOverview;
 import dev.minos.report.internal.section.RunSection;
 import dev.minos.report.internal.timeline.TimelineSection;
-import dev.minos.scenario.internal.result.Availability;
+import dev.minos.scenario.internal.record.RunFiles;
 import dev.minos.scenario.internal.result.RecordedRun;
-import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunInfo;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -145,7 +144,7 @@ public final class ReportPage {
 
     private void add(Path runDirectory, int runs) throws IOException {
         Run run = Run.read(runDirectory, source);
-        RunSection section = new RunSection(run, Availability.read(runDirectory));
+        RunSection section = new RunSection(run);
         if (Files.isDirectory(runDirectory)) {
             writeSummary(runDirectory, section.overview().figures(), run.servedSeconds());
         }

@@ -10,7 +10,7 @@ import dev.minos.report.internal.server.ListedSearch;
 import dev.minos.report.internal.server.Loopback;
 import dev.minos.report.internal.server.RunsIndex;
 import dev.minos.report.internal.server.RunsPage;
-import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.record.RunFiles;
 import io.undertow.Undertow;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.handlers.BlockingHandler;

@@ -149,7 +149,7 @@ class ChangeTest {
     void aPassWithOneOfTwoLikeFaultsIsNoFix() throws IOException {
         Path then = Fixtures.forbidden(directory.resolve("then"));
         String lines = Files.readString(then.resolve("faults.jsonl"));
-        Files.writeString(then.resolve("faults.jsonl"), lines + lines.replace("\"id\":1", "\"id\":2"));
+        Files.writeString(then.resolve("faults.jsonl"), lines + lines.replace("\"id\":1", "\"id\":9"));
         assertTrue(page(then, Fixtures.repaired(directory.resolve("now"))).contains("undecided. The faults differ"));
     }
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.report.RunFixture.Op;
-import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.record.RunFiles;
 import dev.minos.testing.Browser;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;

@@ -55,7 +55,7 @@ final class Promised {
                     .collect(Collectors.joining());
         }
         if (isForItsFaults || !rest.breaks()) {
-            throw new Fitting.UnfitException(why);
+            throw new Fitting.UnfitException(why, beyond);
         }
         told.accept(scenario.name() + " runs without " + String.join(", ", lines) + ", because " + why);
         return ScenarioBuilder.of(rest, draft -> draft.reach = List.of());

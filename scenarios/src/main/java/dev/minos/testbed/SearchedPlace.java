@@ -111,13 +111,9 @@ public record SearchedPlace(Place place, Systems systems, List<Integer> sizes, S
         Scenario held = ScenarioBuilder.of(scenario, draft -> draft.holdTo = holdTo);
         try {
             held = Promised.within(held, place, line -> {});
-        } catch (Fitting.UnfitException e) {
-            throw UnfitException.beyondPromise(String.valueOf(e.getMessage()));
-        }
-        try {
             return place.fitted(UpgradeOptions.naming(secondBuild, held), line -> {});
         } catch (Fitting.UnfitException e) {
-            throw new UnfitException(String.valueOf(e.getMessage()));
+            throw new UnfitException(String.valueOf(e.getMessage()), e.hazards());
         }
     }
 

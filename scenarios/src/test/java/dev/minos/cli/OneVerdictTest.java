@@ -16,7 +16,7 @@ import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.internal.file.Suite;
 import dev.minos.scenario.internal.record.RunDirectory;
-import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.record.RunFiles;
 import dev.minos.scenario.internal.run.Progress;
 import dev.minos.scenario.internal.run.ScenarioRun;
 import dev.minos.scenario.internal.run.SuiteRun;

@@ -2,8 +2,8 @@ package dev.minos.search;
 
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.RunResult;
-import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.run.WarmCluster;
+import dev.minos.scenario.internal.timeline.RunEvents;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.search.finding.Entry;
 import dev.minos.search.finding.EpisodeResult;

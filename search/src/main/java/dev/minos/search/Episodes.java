@@ -11,9 +11,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.data.Data;
 import dev.minos.scenario.internal.data.ValueLimits;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
-import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.record.Timing;
-import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.search.finding.Coverage;
 import dev.minos.search.finding.Entry;
 import dev.minos.search.finding.FinishedEpisode;
@@ -253,7 +251,7 @@ final class Episodes {
                         scope.repertoire().reportsLeader())
                 : null;
         calibration.ended(use, finished, gap);
-        scope.learn(FaultWindow.steps(new RunDirectory(result.directory()).faults()));
+        scope.learn(finished.crashes().attempts());
         generator.restrictTo(scope.repertoire().faults());
         use.episodes++;
         use.millis += result.took().toMillis();

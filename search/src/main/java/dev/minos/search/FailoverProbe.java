@@ -187,7 +187,7 @@ final class FailoverProbe implements Strategy.First {
 
     /** Only a long fault tells a store that needs no failover from one whose lost node serves until it is replaced. */
     private Observation measureWithoutStall(RunResult result, long length, Observation seen) {
-        Availability served = Availability.of(result);
+        Availability served = result.availability();
         if (served.share(Workload.WRITE, Availability.Scope.MINORITY).percent() < 40
                 && served.share(Workload.WRITE, Availability.Scope.MAJORITY).percent() > 80) {
             dispensable++;

@@ -2,6 +2,7 @@ package dev.minos.search;
 
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
+import dev.minos.fault.FaultLog;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.language.Alias;
@@ -14,8 +15,8 @@ import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.data.Data;
 import dev.minos.scenario.internal.failure.Hazards;
-import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.CrashRecord;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import dev.minos.search.finding.Entry;
 import dev.minos.search.finding.FaultText;
 import dev.minos.search.generate.Choices;
@@ -106,7 +107,15 @@ public final class Scope {
      *
      * @param isNotable whether the store's promises or the machine's equipment are the cause, which users may not expect
      */
-    private record Obstacle(String text, boolean isNotable) {
+    private record Obstacle(String text, boolean isNotable, Set<Promises.Hazard> hazards) {
+        Obstacle(String text, boolean isNotable) {
+            this(text, isNotable, Set.of());
+        }
+
+        Obstacle saying(String other) {
+            return new Obstacle(other, isNotable, hazards);
+        }
+
         static @Nullable Obstacle ordinary(@Nullable String text) {
             return text == null ? null : new Obstacle(text, false);
         }
@@ -255,7 +264,10 @@ public final class Scope {
             system.fitted(scenario);
             return null;
         } catch (SearchedSystem.UnfitException e) {
-            return new Obstacle(String.valueOf(e.getMessage()).replace(" of this search", ""), e.isBeyondPromise());
+            return new Obstacle(
+                    String.valueOf(e.getMessage()).replace(" of this search", ""),
+                    !e.hazards().isEmpty(),
+                    e.hazards());
         }
     }
 
@@ -266,7 +278,7 @@ public final class Scope {
             obstacle = obstacle(clients.following(clients.name(), Plan.of(step)));
         }
         if (obstacle != null) {
-            return new Obstacle(obstacle.text().replace("'" + fault.line() + "' ", ""), obstacle.isNotable());
+            return obstacle.saying(obstacle.text().replace("'" + fault.line() + "' ", ""));
         }
         String lack = system.systems().obstacle(fault.needs());
         return lack == null
@@ -302,16 +314,17 @@ public final class Scope {
     }
 
     /** Gives up a kind of fault that keeps failing and has never taken effect, such as a clock that the store bypasses. */
-    synchronized void learn(List<FaultWindow> log) {
-        log.stream().filter(FaultWindow::inForce).forEach(fault -> effective.add(FaultKind.nameOf(fault.fault())));
-        for (FaultWindow fault : log) {
+    synchronized void learn(List<FaultSpan> log) {
+        log.stream().filter(FaultSpan::wasActive).forEach(fault -> effective.add(FaultKind.nameOf(fault.fault())));
+        for (FaultSpan fault : log) {
             String verb = FaultKind.nameOf(fault.fault());
-            if (fault.phase().equals("failed")
+            if (fault.log().phase() == FaultLog.Phase.FAILED
                     && !effective.contains(verb)
                     && failures.merge(verb, 1, Integer::sum) == MOST_FAILURES) {
                 repertoire.faults().stream()
                         .filter(template -> template.verb().equals(verb))
-                        .forEach(template -> exclude(template, String.valueOf(fault.reason())));
+                        .forEach(template ->
+                                exclude(template, String.valueOf(fault.log().reason())));
             }
         }
     }
@@ -426,13 +439,13 @@ public final class Scope {
             String missing =
                     names.stream().filter(named::add).map(FaultText::name).collect(Collectors.joining(", "));
             if (!missing.isEmpty()) {
-                lines.add(new Obstacle(missing + ": " + reason.text(), reason.isNotable()));
+                lines.add(reason.saying(missing + ": " + reason.text()));
             }
         });
         for (Promises.Hazard hazard : Promises.Hazard.values()) {
             if (!system.promises().survives().contains(hazard)
                     && (hazard != Promises.Hazard.FAILOVER || system.promises().failsOver())
-                    && lines.stream().noneMatch(line -> line.text().contains(hazard.disclaimer()))) {
+                    && lines.stream().noneMatch(line -> line.hazards().contains(hazard))) {
                 lines.add(new Obstacle(
                         "some targets and combinations: " + hazard.disclaimer() + " (--hold-to " + hazard.text()
                                 + " tests that)",

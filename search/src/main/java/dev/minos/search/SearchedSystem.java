@@ -93,24 +93,20 @@ public interface SearchedSystem {
     final class UnfitException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        private final boolean isBeyondPromise;
+        private final transient Set<Promises.Hazard> hazards;
 
         public UnfitException(String message) {
-            this(message, false);
+            this(message, Set.of());
         }
 
-        private UnfitException(String message, boolean isBeyondPromise) {
+        /** @param hazards those that the scenario needs and the store does not promise to survive */
+        public UnfitException(String message, Set<Promises.Hazard> hazards) {
             super(message);
-            this.isBeyondPromise = isBeyondPromise;
+            this.hazards = Set.copyOf(hazards);
         }
 
-        /** The system could run the scenario, but does not promise to survive its faults. */
-        public static UnfitException beyondPromise(String message) {
-            return new UnfitException(message, true);
-        }
-
-        boolean isBeyondPromise() {
-            return isBeyondPromise;
+        Set<Promises.Hazard> hazards() {
+            return hazards;
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.FaultLog;
 import dev.minos.fault.PowerFault;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Trigger;
@@ -14,9 +15,10 @@ import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.record.Recovery;
-import dev.minos.scenario.internal.result.FaultWindow;
-import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.shrink.CrashRecord;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.RunEvents;
 import dev.minos.search.finding.Entry;
 import dev.minos.search.finding.FinishedEpisode;
 import dev.minos.search.finding.SearchRecord;
@@ -29,6 +31,7 @@ import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
 import dev.minos.system.internal.spi.StoreTraits;
 import dev.minos.system.internal.spi.TraitNames;
+import dev.minos.testing.harness.FaultSpans;
 import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -187,8 +190,8 @@ final class EpisodesTest {
                         episode,
                         result,
                         result.conclusion(),
-                        RunEvents.read(run),
-                        CrashRecord.read(run),
+                        new RecordedRun(run).timeline().events(),
+                        CrashRecord.read(new RecordedRun(run)),
                         List.of(),
                         0)));
     }
@@ -248,17 +251,19 @@ final class EpisodesTest {
     @Test
     void aFaultThatNeverTakesEffectIsGivenUpAndNamed() {
         Scope scope = scope(THREE);
-        scope.learn(List.of(logged("kill n1", "installed")));
+        scope.learn(List.of(logged("kill n1", FaultLog.Phase.INSTALLED)));
         for (int episode = 0; episode < 3; episode++) {
             assertTrue(scope.entry().faults().contains("clock"));
-            scope.learn(List.of(logged("clock n1 +1s", "failed"), logged("kill n1", "failed")));
+            scope.learn(
+                    List.of(logged("clock n1 +1s", FaultLog.Phase.FAILED), logged("kill n1", FaultLog.Phase.FAILED)));
         }
         assertFalse(scope.entry().faults().contains("clock"));
         assertTrue(scope.entry().omitted().contains("clock: no effect"), scope.entry()::toString);
         assertTrue(scope.entry().faults().contains("kill"));
     }
 
-    private static FaultWindow logged(String fault, String phase) {
-        return new FaultWindow(1, fault, null, phase, 0, 1, List.of(), List.of(), Map.of(), "no effect", null);
+    private static FaultSpan logged(String fault, FaultLog.Phase phase) {
+        return FaultSpans.logged(
+                FaultSpans.active(1, fault, 0, 1, List.of(), List.of()), phase, Map.of(), "no effect", null);
     }
 }

@@ -8,7 +8,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.data.ValueLimits;
 import dev.minos.scenario.internal.file.ScenarioYaml;
-import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.timeline.RunEvents;
 import dev.minos.search.finding.Entry;
 import dev.minos.search.finding.SearchRecord;
 import dev.minos.search.generate.FaultFamily;

@@ -15,7 +15,7 @@ import dev.minos.fault.Network;
 import dev.minos.fault.internal.language.Trouble;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.history.RecordedEvent;
-import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.record.RunFiles;
 import dev.minos.system.internal.spi.MessageSource;
 import dev.minos.testing.Await;
 import java.io.ByteArrayOutputStream;

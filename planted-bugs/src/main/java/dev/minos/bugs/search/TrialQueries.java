@@ -9,6 +9,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.file.ScenarioYaml;
+import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.search.generate.WorkloadSource;
 import dev.minos.testbed.builtin.Catalogue;
 import java.io.IOException;
@@ -36,8 +37,8 @@ final class TrialQueries {
         Object answer = switch (words[0]) {
             case "command" -> Bugs.minosCommand();
             case "bugs" -> bugs();
-            case "findings" -> symptoms(FailureKind.findings(Path.of(words[1])));
-            case "shown" -> symptoms(FailureKind.shownBy(Path.of(words[1])));
+            case "findings" -> symptoms(FailureKind.findings(new RecordedRun(Path.of(words[1]))));
+            case "shown" -> symptoms(FailureKind.shownBy(new RecordedRun(Path.of(words[1]))));
             case "nemesis" -> ScenarioYaml.text(JepsenNemesis.test(Long.parseLong(words[1]), Long.parseLong(words[2])));
             default -> throw new IllegalArgumentException("There is no query '" + words[0] + "'.");
         };

@@ -6,6 +6,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.record.Saturation;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.Figures;
+import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.system.Guarantee;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,7 +44,8 @@ final class ConditionsText {
         for (Check check : result.verdict().checks()) {
             if (result.conclusion() == Conclusion.EXPECTED
                     && check.status() == Check.Status.NOT_MADE
-                    && !result.sentence().contains(check.reason())) {
+                    // A warning in the verdict names a staleness bound that was not checked.
+                    && !check.name().equals(Checks.STALENESS_BOUND)) {
                 byReason.merge(check.reason(), check.title(), (some, more) -> some + ", " + more);
             }
         }

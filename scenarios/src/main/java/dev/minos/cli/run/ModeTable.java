@@ -31,7 +31,7 @@ final class ModeTable {
                 .toList();
         this.results = registers.isEmpty() ? all : registers;
         this.isPartial = results.size() < all.size();
-        this.runs = results.stream().map(Availability::of).toList();
+        this.runs = results.stream().map(RunResult::availability).toList();
     }
 
     /** No lines if no read mode was measured. */

@@ -46,7 +46,7 @@ final class NamedRun {
 
     /** Says so if the file that the run's command named differs from the copy that is about to be used. */
     void noteChange(RecordedFailure failure, Place place, PrintWriter terminal) throws IOException {
-        RunDirectory run = failure.run();
+        RunDirectory run = failure.run().files();
         Matcher named = SYSTEM_FILE.matcher(failure.commands());
         if (system == null && named.find() && new File(named.group(1)).isFile() && Files.exists(run.system())) {
             Path file = Path.of(named.group(1));

@@ -6,10 +6,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
-import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.RecordedRun;
-import dev.minos.scenario.internal.result.RunFiles;
-import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.shrink.Replay;
 import dev.minos.scenario.internal.shrink.Reproduction;
 import java.io.IOException;
@@ -26,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param run the run that describes the system
  * @param finding the scenario that was made to reproduce its failure; null if there is none
  */
-record RecordedFailure(RunDirectory run, @Nullable Path finding) {
+record RecordedFailure(RecordedRun run, @Nullable Path finding) {
     /** The file in which {@code shrink} keeps {@link #commands}. */
     static final String COMMANDS = "commands.txt";
 
@@ -46,8 +43,8 @@ record RecordedFailure(RunDirectory run, @Nullable Path finding) {
                     + (isFile ? " is not in the directory of a run." : " is not the directory of a single run.")
                     + (runs.isEmpty() ? "" : " It contains " + String.join(", ", names) + "."));
         }
-        RunDirectory run = new RunDirectory(runs.size() == 1 ? runs.get(0) : withSymptom(runs, finding));
-        RunFiles.lines(run.faults()); // Reports a damaged line as unreadable input, with its number.
+        RecordedRun run = new RecordedRun(runs.size() == 1 ? runs.get(0) : withSymptom(runs, finding));
+        run.faults(); // Reports a damaged line as unreadable input, with its number.
         return new RecordedFailure(run, Files.exists(finding) ? finding : null);
     }
 
@@ -55,7 +52,7 @@ record RecordedFailure(RunDirectory run, @Nullable Path finding) {
     private static Path withSymptom(List<Path> replays, Path finding) throws IOException {
         String symptom = ScenarioFile.readRecorded(finding).symptom();
         for (Path replay : replays) {
-            if (FailureKind.isShownBy(symptom, replay)) {
+            if (FailureKind.isShownBy(symptom, new RecordedRun(replay))) {
                 return replay;
             }
         }
@@ -71,16 +68,16 @@ record RecordedFailure(RunDirectory run, @Nullable Path finding) {
     /** Returns the command that made the run, and for the result of {@code shrink} also those that led to it. */
     String commands() throws IOException {
         Path earlier = finding == null ? null : finding.resolveSibling(COMMANDS);
-        return RunInfo.read(run.path()).command() + "\n"
+        return run.info().command() + "\n"
                 + (earlier != null && Files.exists(earlier) ? Files.readString(earlier) : "");
     }
 
     /** Returns the failure that the finding names, or else the run's first; null if the run shows none. */
     @Nullable
     FailureKind kind() throws IOException {
-        String symptom = ScenarioFile.readRecorded(finding == null ? run.scenario() : finding)
+        String symptom = ScenarioFile.readRecorded(finding == null ? run.files().scenario() : finding)
                 .symptom();
-        List<FailureKind> kinds = FailureKind.shownBy(run.path());
+        List<FailureKind> kinds = FailureKind.shownBy(run);
         return kinds.stream()
                 .filter(kind -> symptom != null && FailureKind.recurs(symptom, List.of(kind)))
                 .findFirst()
@@ -90,14 +87,15 @@ record RecordedFailure(RunDirectory run, @Nullable Path finding) {
     /** Returns the finding's scenario as it is written, or else the run with its recorded faults. Either names its symptom. */
     Replay replay() throws IOException {
         Replay recorded = Replay.of(run);
-        Scenario written = ScenarioFile.readRecorded(finding == null ? run.scenario() : finding);
+        Scenario written =
+                ScenarioFile.readRecorded(finding == null ? run.files().scenario() : finding);
         boolean isReproduction = finding != null || written.symptom() != null;
         // The further findings of a released run do not say which of its failures is theirs.
         boolean isFirst = finding == null || finding.endsWith(Reproduction.FILE);
-        FailureKind kind = isFirst && new RecordedRun(run.path()).verdict().isStoreFailure() ? kind() : null;
+        FailureKind kind = isFirst && run.verdict().isStoreFailure() ? kind() : null;
         // A run of a finding's scenario may have failed in a new way, which is then the one to replay.
         boolean keepsSymptom =
-                written.symptom() != null && (finding != null || FailureKind.isShownBy(written.symptom(), run.path()));
+                written.symptom() != null && (finding != null || FailureKind.isShownBy(written.symptom(), run));
         Scenario scenario = ScenarioBuilder.of(
                 isReproduction ? written : recorded.scenario(),
                 draft -> draft.symptom = keepsSymptom || kind == null ? draft.symptom : kind.key());

@@ -6,6 +6,7 @@ import dev.minos.cli.support.Subcommand;
 import dev.minos.cli.support.UsageException;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.shrink.Rate;
 import dev.minos.scenario.internal.shrink.Replay;
 import dev.minos.scenario.internal.shrink.ReplayLine;
@@ -67,9 +68,10 @@ public final class ReplayCommand extends Subcommand {
         if (replay.unbroken() && !replay.outcome().equals(Conclusion.VIOLATED.text())) {
             throw new UsageException("None of the faults of " + run
                     + " took effect, so there is nothing to replay; to try again: minos run "
-                    + failure.run().scenario());
+                    + failure.run().files().scenario());
         }
-        Place place = named.place(failure.run(), compose, spec.commandLine().getErr());
+        Place place =
+                named.place(failure.run().files(), compose, spec.commandLine().getErr());
         if (Relaunch.isDue(place, replay.packets(), Stream.of(replay.scenario().needs()))) {
             return Relaunch.call(spec);
         }
@@ -117,7 +119,7 @@ public final class ReplayCommand extends Subcommand {
         Path replays = Objects.requireNonNull(results.get(0).directory().getParent());
         List<Rate> rates = new ArrayList<>();
         for (RunResult result : results) {
-            rates.add(Rate.of(result.directory()));
+            rates.add(Rate.of(new RecordedRun(result.directory())));
         }
         Rate rate = Rate.sum(rates);
         NextSteps next = new NextSteps(terminal, out.path());

@@ -28,6 +28,7 @@ import dev.minos.scenario.internal.run.Progress;
 import dev.minos.scenario.internal.run.ScenarioRun;
 import dev.minos.scenario.internal.run.SuiteRun;
 import dev.minos.scenario.internal.shrink.ReplayLine;
+import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.search.strategy.Nightly;
 import dev.minos.system.internal.spi.UnexplainedResponses;
 import dev.minos.testbed.Clusters;
@@ -289,7 +290,8 @@ final class Running {
             if (result.cause() != Cause.INTERRUPTED && Files.exists(file)) {
                 String text = Files.readString(file);
                 String first = text.substring(0, text.indexOf(". ") + 1);
-                String news = result.sentence().contains(first) ? text.substring(first.length()) : text;
+                String news =
+                        result.verdict().notes().has(Note.Effect.STORE_FAILED) ? text.substring(first.length()) : text;
                 news.stripLeading().lines().forEach(line -> terminal.println("  " + line));
             }
         } catch (IOException e) {

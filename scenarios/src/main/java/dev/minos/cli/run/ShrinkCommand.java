@@ -87,8 +87,8 @@ public final class ShrinkCommand extends Subcommand {
                 ? new Reproducer.Budget(USUAL_TIME, longest, times, trials)
                 : new Reproducer.Budget(OptionValues.duration("--time", time, longest), times, trials);
         RecordedFailure failure = RecordedFailure.of(run);
-        RunDirectory original = failure.run();
-        Replay recorded = Replay.of(original);
+        RunDirectory original = failure.run().files();
+        Replay recorded = Replay.of(failure.run());
         FailureKind kind = failure.kind();
         if (kind == null) {
             throw new UsageException("The store did not fail in " + run + ", so there is nothing to shrink.");

@@ -13,6 +13,7 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.ReadMode.Role;
 import dev.minos.system.SystemFactory;
 import dev.minos.system.internal.spi.Logs;
+import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.StoreTraits;
 import dev.minos.system.internal.spi.TraitNames;
 import dev.minos.system.internal.spi.ValueSize;
@@ -67,8 +68,20 @@ public record Fitting(List<ReadMode> readModes, StoreTraits traits, Set<String> 
     public static final class UnfitException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
+        private final transient Set<Promises.Hazard> hazards;
+
         public UnfitException(String message) {
+            this(message, Set.of());
+        }
+
+        /** @param hazards those that the scenario needs and the store does not promise to survive */
+        public UnfitException(String message, Set<Promises.Hazard> hazards) {
             super(message);
+            this.hazards = Set.copyOf(hazards);
+        }
+
+        public Set<Promises.Hazard> hazards() {
+            return hazards;
         }
     }
 

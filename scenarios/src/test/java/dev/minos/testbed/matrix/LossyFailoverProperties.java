@@ -172,7 +172,7 @@ final class LossyFailoverProperties {
             RunVerdict stored = new RecordedRun(directory).verdict();
             return new Ended(
                     result,
-                    FailureKind.findings(directory).stream()
+                    FailureKind.findings(new RecordedRun(directory)).stream()
                             .filter(kind -> !BeyondPromise.excuses(stored, kind))
                             .toList());
         } finally {

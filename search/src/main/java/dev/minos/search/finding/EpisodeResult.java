@@ -5,9 +5,10 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.failure.BeyondPromise;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.record.RunDirectory;
-import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.reuse.SharedCluster;
 import dev.minos.scenario.internal.shrink.CrashRecord;
+import dev.minos.scenario.internal.timeline.RunEvents;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.search.generate.FaultFamily;
 import dev.minos.search.generate.StoreProfile;
@@ -75,7 +76,8 @@ public record EpisodeResult(
         Set<FailureKind.Category> excused = result.verdict().notes().has(Effect.INTERRUPTED)
                 ? Symptoms.EXCUSED_BY_A_SIGNAL
                 : episode.handling().excused();
-        return Symptoms.without(excused, result.cause(), FailureKind.findings(result.directory())).stream()
+        return Symptoms.without(excused, result.cause(), FailureKind.findings(new RecordedRun(result.directory())))
+                .stream()
                 .filter(kind -> !BeyondPromise.excuses(result.verdict(), kind))
                 .toList();
     }

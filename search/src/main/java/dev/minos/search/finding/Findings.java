@@ -10,13 +10,14 @@ import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.record.Reason;
 import dev.minos.scenario.internal.record.RunDirectory;
-import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.scenario.internal.run.ScenarioRun;
 import dev.minos.scenario.internal.shrink.EarlierEpisodes;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.scenario.internal.shrink.Reproducer;
 import dev.minos.scenario.internal.shrink.Reproduction;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.internal.spi.Secrets;
 import java.io.File;
@@ -74,7 +75,8 @@ public final class Findings {
         }
         Path run = results.get(0).directory();
         List<String> faults = new ArrayList<>();
-        FaultWindow.struck(run).forEach(fault -> faults.add(fault.fault()));
+        new RecordedRun(run)
+                .faults().stream().filter(FaultSpan::tookEffect).forEach(fault -> faults.add(fault.fault()));
         boolean hasOldDamage = results.stream()
                 .flatMap(result -> result.verdict().notes().clauses(Effect.STORE_FAILED).stream())
                 .anyMatch(clause -> clause.kind() == Clause.Kind.CHANGED_KEY);

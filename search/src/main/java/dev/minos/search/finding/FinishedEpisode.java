@@ -2,9 +2,10 @@ package dev.minos.search.finding;
 
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
-import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.shrink.CrashRecord;
-import dev.minos.search.replication.Timeline;
+import dev.minos.scenario.internal.timeline.RunEvents;
+import dev.minos.search.replication.Disruptions;
 import dev.minos.search.strategy.PlannedEpisode;
 import java.io.IOException;
 import java.util.List;
@@ -28,14 +29,14 @@ public record FinishedEpisode(
     public static FinishedEpisode read(EpisodeResult judged, long checkMillis) throws IOException {
         RunResult result = judged.result();
         boolean isExcused = !judged.hasFailed() && result.conclusion() == Conclusion.VIOLATED;
-        RunEvents events = RunEvents.read(result.directory());
+        RecordedRun run = new RecordedRun(result.directory());
         return new FinishedEpisode(
                 judged.episode(),
                 result,
                 isExcused ? Conclusion.UNKNOWN : result.conclusion(),
-                events,
-                CrashRecord.read(result.directory()),
-                Timeline.read(result, events).reached(),
+                run.timeline().events(),
+                CrashRecord.read(run),
+                Disruptions.of(result, run.timeline()).reached(),
                 checkMillis);
     }
 }

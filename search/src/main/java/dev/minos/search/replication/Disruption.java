@@ -1,48 +1,30 @@
 package dev.minos.search.replication;
 
 import dev.minos.fault.internal.language.Impact;
-import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.Topology;
 import java.util.List;
 
 /**
  * A fault that cut links or stopped nodes, with what the cluster did meanwhile.
  *
- * @param nodes all nodes of the cluster
+ * @param left what this fault alone left of the cluster
  * @param leader the node that had last been seen to lead when the fault struck; empty if there was none
  * @param successors the other nodes that were elected while it was active
  * @param hasWrites whether a write was sent and acknowledged while it was active
  */
-record Disruption(FaultWindow fault, List<String> nodes, String leader, List<String> successors, boolean hasWrites) {
+record Disruption(FaultSpan fault, Topology left, String leader, List<String> successors, boolean hasWrites) {
     Impact impact() {
-        return Impact.of(fault.fault());
-    }
-
-    boolean stops(String node) {
-        return impact().stopsNodes() && fault.nodes().contains(node);
+        return fault.impact();
     }
 
     boolean crashes(String node) {
-        return impact() == Impact.ENDS && stops(node);
-    }
-
-    boolean cuts(String from, String to) {
-        return impact().silencesLinks() && fault.links().contains(from + ">" + to);
-    }
-
-    /** Returns the running nodes with which this one can talk in both directions, itself included. */
-    List<String> peers(String node) {
-        return nodes.stream()
-                .filter(other -> !stops(node) && !stops(other) && !cuts(node, other) && !cuts(other, node))
-                .toList();
-    }
-
-    boolean isMajority(long count) {
-        return 2 * count > nodes.size();
+        return impact() == Impact.ENDS && left.isDown(node);
     }
 
     /** Returns the nodes that are stopped, or cannot talk to a majority. */
     List<String> absent() {
-        return nodes.stream().filter(node -> !isMajority(peers(node).size())).toList();
+        return left.withoutMajority();
     }
 
     /** Returns the nodes that have missed acknowledged writes. */

@@ -3,7 +3,7 @@ package dev.minos.search.replication;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Impact;
 import dev.minos.fault.internal.language.Trigger;
-import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.timeline.RunEvents;
 import dev.minos.search.generate.ClusterSettings;
 import dev.minos.search.generate.DrawContext;
 import dev.minos.search.generate.Generator;
@@ -104,7 +104,7 @@ public enum Situation {
         };
     }
 
-    boolean isIn(Timeline run) {
+    boolean isIn(Disruptions run) {
         return switch (this) {
             case LEADER_CUT_OFF -> run.any(Disruption::deposesByCut);
             case LEADER_PAUSED -> run.any(one -> one.failsOver() && one.impact() == Impact.PAUSES);
@@ -113,13 +113,14 @@ public enum Situation {
                 run.anyOverlap((first, next) ->
                         first.removesLeader() && first.successors().contains(next.leader()) && next.removesLeader());
             case LEADER_IN_MINORITY ->
-                run.any(one -> one.failsOver() && one.peers(one.leader()).size() > 1);
-            case LEADER_DEAF -> run.any(one -> isCutOneWay(one, (leader, other) -> one.cuts(other, leader)));
-            case LEADER_MUTE -> run.any(one -> isCutOneWay(one, one::cuts));
+                run.any(one -> one.failsOver() && one.left().peers(one.leader()).size() > 1);
+            case LEADER_DEAF ->
+                run.any(one -> isCutOneWay(one, (leader, other) -> one.left().isCut(other, leader)));
+            case LEADER_MUTE -> run.any(one -> isCutOneWay(one, one.left()::isCut));
             case PARTIAL_PARTITION -> run.any(Situation::isPartial);
             case NO_MAJORITY ->
-                run.any(one -> one.absent().equals(one.nodes())
-                        && !one.nodes().stream().allMatch(one::stops));
+                run.any(one -> one.absent().equals(one.left().nodes())
+                        && !one.left().nodes().stream().allMatch(one.left()::isDown));
             case STALE_VOTER ->
                 run.anyOverlap((first, next) -> !first.removesLeader()
                         && next.failsOver()
@@ -150,26 +151,26 @@ public enum Situation {
 
     private static boolean isCutOneWay(Disruption fault, BiPredicate<String, String> isCut) {
         String leader = fault.leader();
-        return fault.nodes().stream()
+        return fault.left().nodes().stream()
                 .filter(other -> !other.equals(leader))
                 .allMatch(other -> isCut.test(leader, other) && !isCut.test(other, leader));
     }
 
     private static boolean isPartial(Disruption fault) {
-        return fault.nodes().stream()
-                .map(fault::peers)
-                .anyMatch(peers ->
-                        peers.stream().anyMatch(peer -> !fault.peers(peer).containsAll(peers)));
+        return fault.left().nodes().stream()
+                .map(fault.left()::peers)
+                .anyMatch(peers -> peers.stream()
+                        .anyMatch(peer -> !fault.left().peers(peer).containsAll(peers)));
     }
 
     private static boolean needsReturnedNode(Disruption first, Disruption next) {
-        long present = next.nodes().stream()
+        long present = next.left().nodes().stream()
                 .filter(node -> !first.behind().contains(node) && !next.absent().contains(node))
                 .count();
-        return next.hasWrites() && !next.removesLeader() && !next.isMajority(present);
+        return next.hasWrites() && !next.removesLeader() && !next.left().isMajority(present);
     }
 
-    private static boolean missesTerms(Timeline run, Disruption from, String node) {
+    private static boolean missesTerms(Disruptions run, Disruption from, String node) {
         return run.elected(from.fault().fromNanos(), run.returnNanos(node, from))
                         .filter(leader -> !leader.equals(node))
                         .count()

@@ -1,12 +1,11 @@
 package dev.minos.search.strategy;
 
-import dev.minos.fault.Fault;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Impact;
 import dev.minos.fault.internal.language.Mechanism;
 import dev.minos.fault.internal.language.Remains;
 import dev.minos.fault.internal.language.Risk;
-import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import org.jspecify.annotations.Nullable;
 
 /** What a store is doing when it takes a step, the easiest to bring about first. */
@@ -17,11 +16,12 @@ enum Cause {
     ABSENCE,
     OPERATION;
 
-    static Cause after(@Nullable FaultWindow fault) {
-        if (fault == null) {
+    static Cause after(@Nullable FaultSpan fault) {
+        FaultKind kind = fault == null ? null : fault.kind();
+        if (kind == null) {
             return LOAD;
         }
-        FaultKind kind = FaultKind.of(Fault.parse(fault.fault()));
+
         Risk risk = kind.risk();
         if (risk == Risk.LATENT) {
             return OPERATION;

@@ -10,7 +10,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.record.Clause;
-import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.timeline.RunEvents;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.search.generate.Observation.Failover;
 import dev.minos.search.generate.Observation.Pace;

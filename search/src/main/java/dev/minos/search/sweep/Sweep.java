@@ -5,9 +5,10 @@ import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.language.Target;
 import dev.minos.fault.internal.support.FileStep;
+import dev.minos.history.Outcome;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.CrashRecord;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import dev.minos.search.generate.ClusterSettings;
 import dev.minos.search.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.search.generate.ClusterSettings.Snapshots;
@@ -293,18 +294,19 @@ public final class Sweep implements Strategy {
     }
 
     private static Result result(Trial trial, Draft draft, CrashRecord run, Conclusion conclusion) {
-        FaultWindow strike = run.awaiting(trial.call().trigger()).orElse(null);
+        FaultSpan strike = run.awaiting(trial.call().trigger()).orElse(null);
         if (strike == null || !hasVerdict(conclusion)) {
             return Result.NO_VERDICT;
         }
-        if (!trial.call().step().text().equals(strike.evidence().get(FileStep.EVIDENCE))) {
+        if (!trial.call().step().text().equals(strike.log().evidence().get(FileStep.EVIDENCE))) {
             return Result.DID_NOT_RECUR;
         }
         // The end of the search may have cut the plan short. A node that has exited by itself needs no kill.
         String end = draft.steps().get(draft.steps().size() - 1).fault().line();
         boolean isWhole = run.attempts().size() == draft.steps().size()
                 && run.attempts().stream()
-                        .filter(fault -> fault.fromNanos() >= strike.fromNanos() && end.equals(fault.intent()))
+                        .filter(fault -> fault.fromNanos() >= strike.fromNanos()
+                                && end.equals(fault.log().intent()))
                         .allMatch(fault -> fault.tookEffect() || trial.fault() == SweepFault.ERROR_AND_KILL);
         return isWhole || conclusion == Conclusion.VIOLATED ? Result.TESTED : Result.NO_VERDICT;
     }

@@ -1,7 +1,7 @@
 package dev.minos.search.sweep;
 
-import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.CrashRecord;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import dev.minos.search.generate.ClusterSettings;
 import dev.minos.search.generate.DrawContext;
 import dev.minos.search.generate.StoreFacts;
@@ -98,7 +98,7 @@ final class TourRecorder {
         }
         // A store that fails at the closing crash has shown its calls all the same.
         int last = draft.steps().size() - 1;
-        if (run.calls().size() > last + 1 && run.attempts().stream().limit(last).allMatch(FaultWindow::tookEffect)) {
+        if (run.calls().size() > last + 1 && run.attempts().stream().limit(last).allMatch(FaultSpan::tookEffect)) {
             run.attempts().forEach(fault -> longestNanos = Math.max(longestNanos, fault.fromNanos()));
             phase.shown()
                     .forEach((shown, index) ->

@@ -2,8 +2,10 @@ package dev.minos.search.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.minos.scenario.internal.result.FaultWindow;
-import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.fault.FaultLog;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.RunEvents;
+import dev.minos.testing.harness.FaultSpans;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,14 +19,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Timelines in which n1 leads at first. Their times are arbitrary numbers. */
 final class SituationTest {
     private List<String> nodes = List.of("n1", "n2", "n3");
-    private final List<FaultWindow> faults = new ArrayList<>();
+    private final List<FaultSpan> faults = new ArrayList<>();
     private final Set<Integer> served = new HashSet<>();
     private final List<RunEvents.Event> events = new ArrayList<>();
 
     private void fault(String line, long from, long to, List<String> links, String... stopped) {
         served.add(faults.size());
-        faults.add(new FaultWindow(
-                faults.size(), line, null, "healed", from, to, links, List.of(stopped), Map.of(), null, null));
+        faults.add(FaultSpans.active(faults.size(), line, from, to, links, List.of(stopped)));
     }
 
     private void cutOff(long from, long to, String... minority) {
@@ -44,7 +45,7 @@ final class SituationTest {
     private void assertReached(String... situations) {
         assertEquals(
                 List.of(situations),
-                Timeline.of(nodes, "n1", faults, served, events).reached());
+                Disruptions.of(nodes, "n1", faults, served, events).reached());
     }
 
     @Test
@@ -69,7 +70,12 @@ final class SituationTest {
     @Test
     void aFaultThatWasSkippedOrOnlyDegradesReachesNothing() {
         List<String> links = List.of("n2>n1", "n3>n1");
-        faults.add(new FaultWindow(7, "cut all>n1", null, "skipped", 10, 20, links, List.of(), Map.of(), null, null));
+        faults.add(FaultSpans.logged(
+                FaultSpans.active(7, "cut all>n1", 10, 20, links, List.of()),
+                FaultLog.Phase.SKIPPED,
+                Map.of(),
+                null,
+                null));
         fault("slow all>n1 20ms", 10, 20, links);
         assertReached();
     }

@@ -14,8 +14,9 @@ import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.failure.Hazards;
 import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.result.DiskFaults;
-import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.shrink.CrashRecord;
+import dev.minos.scenario.internal.timeline.RunEvents;
 import dev.minos.search.generate.ClusterSettings;
 import dev.minos.search.generate.Generator;
 import dev.minos.search.generate.Repertoire;
@@ -107,8 +108,8 @@ public final class CrashPointsTest {
         Strategy.Outcome outcome = new Strategy.Outcome(
                 drawn.draft(),
                 scenario,
-                RunEvents.read(run),
-                CrashRecord.read(run),
+                new RecordedRun(run).timeline().events(),
+                CrashRecord.read(new RecordedRun(run)),
                 QUICK,
                 passes,
                 passes ? Conclusion.EXPECTED : Conclusion.VIOLATED);
@@ -190,8 +191,8 @@ public final class CrashPointsTest {
         points.learn(new Strategy.Outcome(
                 survey.draft(),
                 survey.scenario(),
-                RunEvents.read(run),
-                CrashRecord.read(run),
+                new RecordedRun(run).timeline().events(),
+                CrashRecord.read(new RecordedRun(run)),
                 QUICK,
                 true,
                 Conclusion.EXPECTED));
@@ -227,7 +228,7 @@ public final class CrashPointsTest {
                 """);
         assertEquals(
                 List.of("At 0.0 s, n1 lost power (n1: lost log)."),
-                DiskFaults.sentences(CrashRecord.read(run).faults()));
+                DiskFaults.sentences(CrashRecord.read(new RecordedRun(run)).faults()));
     }
 
     @Test
@@ -246,7 +247,7 @@ public final class CrashPointsTest {
         Files.writeString(run.resolve(RunEvents.STEPS), """
                 {"create id following start": {"count": 0}, "%s": {"count": 2}, "%s": {"count": 5},
                  "%s": {"count": 900}, "fsync log following write log": {"count": 900}}""".formatted(text, RENAME, APPEND));
-        assertEquals(4, CrashRecord.read(run).steps().size());
+        assertEquals(4, CrashRecord.read(new RecordedRun(run)).steps().size());
         CrashPoints points = points(Promises.DEFAULT);
         ran(points, true);
         List<String> first = awaited(ran(points, true));
@@ -275,11 +276,13 @@ public final class CrashPointsTest {
 
     @Test
     void aFailureIsToldWithItsStepItsLossAndItsDisk() throws IOException {
-        assertEquals(List.of("torn-write at " + APPEND), CrashRecord.read(run).struck());
+        assertEquals(
+                List.of("torn-write at " + APPEND),
+                CrashRecord.read(new RecordedRun(run)).struck());
         assertEquals(
                 List.of(
                         "At 0.0 s, n1 lost power during a write after the fsync of 'log', before a write to 'log' (n1: torn: log).",
                         "The failure may need a harsh disk."),
-                DiskFaults.sentences(CrashRecord.read(run).faults()));
+                DiskFaults.sentences(CrashRecord.read(new RecordedRun(run)).faults()));
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.AdminFault;
+import dev.minos.fault.FaultLog;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.language.Target;
@@ -13,8 +14,8 @@ import dev.minos.fault.internal.support.NthFile;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.file.ScenarioYaml;
-import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.CrashRecord;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import dev.minos.search.generate.ClusterSettings;
 import dev.minos.search.generate.Generator;
 import dev.minos.search.generate.StoreFacts;
@@ -22,6 +23,7 @@ import dev.minos.search.generate.StoreProfile;
 import dev.minos.search.strategy.CrashPoints;
 import dev.minos.search.strategy.CrashPointsTest;
 import dev.minos.system.internal.spi.Promises;
+import dev.minos.testing.harness.FaultSpans;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +84,7 @@ final class SweepTest {
     }
 
     private CrashRecord recordOf(List<Plan.Step> steps) {
-        List<FaultWindow> faults = new ArrayList<>();
+        List<FaultSpan> faults = new ArrayList<>();
         List<Map<String, Long>> calls = new ArrayList<>(List.of(Map.of(LOG, 1L)));
         for (Plan.Step step : steps) {
             Trigger on = step.trigger();
@@ -91,15 +93,9 @@ final class SweepTest {
                     ? Map.of(FileStep.EVIDENCE, struckStep.apply(on.argument()))
                     : Map.of();
             int id = faults.size();
-            faults.add(new FaultWindow(
-                    id,
-                    line,
-                    line,
-                    "healed",
-                    id * stepNanos,
-                    id * stepNanos,
-                    List.of(),
-                    List.of("n1"),
+            faults.add(FaultSpans.logged(
+                    FaultSpans.active(id, line, id * stepNanos, id * stepNanos, List.of(), List.of("n1")),
+                    FaultLog.Phase.HEALED,
                     evidence,
                     null,
                     on == null ? null : on.text()));

@@ -36,6 +36,10 @@ public final class Columns {
 
     public final ShortColumn mode = add(new ShortColumn((short) History.NONE));
     public final ShortColumn node = add(new ShortColumn((short) History.NONE));
+
+    /** The node of the invocation, only where the completion names another. */
+    public final ShortColumn askedNode = add(new ShortColumn((short) History.NONE));
+
     /** 1 for an operation that is marked as final. */
     public final ShortColumn isFinal = add(new ShortColumn((short) 0));
 

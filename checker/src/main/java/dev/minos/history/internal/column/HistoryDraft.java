@@ -342,7 +342,11 @@ public final class HistoryDraft {
             columns.mode.set(row, modes.id(nextMode));
         }
         if (nextNode != null) {
-            columns.node.set(row, nodes.id(nextNode));
+            short node = nodes.id(nextNode);
+            if (columns.node.get(row) != node) {
+                columns.askedNode.set(row, columns.node.get(row));
+                columns.node.set(row, node);
+            }
         }
         if (nextVersion >= 0) {
             columns.version.set(row, nextVersion);

@@ -37,7 +37,7 @@ public final class JsonlWriter implements EventOrder.Visitor {
         if (history.isFinal(i)) {
             encoder.field("final?", true);
         }
-        encoder.end(history.mode(i), history.node(i), -1);
+        encoder.end(history.mode(i), history.askedNode(i), -1);
     }
 
     @Override

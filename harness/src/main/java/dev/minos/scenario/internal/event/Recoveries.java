@@ -4,8 +4,10 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.minos.fault.FaultLog;
+import dev.minos.fault.Link;
 import dev.minos.fault.internal.language.Impact;
 import dev.minos.fault.internal.language.Trigger.Event;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import dev.minos.system.NodeStatus;
 import java.time.Duration;
 import java.util.Collections;
@@ -70,7 +72,7 @@ final class Recoveries {
 
     void fault(FaultLog.Entry entry, @Nullable String leader) {
         if (entry.phase() == FaultLog.Phase.INSTALLED) {
-            take(entry.id(), takenBy(entry, leader));
+            take(entry.id(), takenBy(FaultSpan.of(entry), leader));
         } else {
             // A process that is being stopped may not answer at once, so this holds no lock.
             giveBack(entry.id(), nodesOf(entry.id()).stream().filter(isRunning).toList());
@@ -97,13 +99,12 @@ final class Recoveries {
     }
 
     /** Of a partition, the nodes that no longer hear the leader's majority; without a leader, those that hear fewest. */
-    private static List<String> takenBy(FaultLog.Entry entry, @Nullable String leader) {
-        Impact impact = Impact.of(entry.fault());
+    private static List<String> takenBy(FaultSpan fault, @Nullable String leader) {
+        Impact impact = fault.impact();
         if (!impact.silencesLinks()) {
-            return impact.stopsNodes() ? entry.nodes() : List.of();
+            return impact.stopsNodes() ? fault.nodes() : List.of();
         }
-        Map<String, Long> deafness = entry.links().stream()
-                .collect(groupingBy(link -> link.substring(link.indexOf('>') + 1), TreeMap::new, counting()));
+        Map<String, Long> deafness = fault.links().stream().collect(groupingBy(Link::to, TreeMap::new, counting()));
         long most = deafness.isEmpty() ? 0 : Collections.max(deafness.values());
         List<String> deafest = deafness.keySet().stream()
                 .filter(node -> deafness.getOrDefault(node, 0L) == most)
@@ -111,8 +112,10 @@ final class Recoveries {
         boolean isUniform = deafest.size() == deafness.size();
         return leader == null || !isUniform
                 ? deafest
-                : deafest.stream()
-                        .filter(node -> entry.links().contains(leader + ">" + node))
+                : fault.links().stream()
+                        .filter(link -> link.from().equals(leader))
+                        .map(Link::to)
+                        .sorted()
                         .toList();
     }
 

@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.failure;
 
 import dev.minos.checker.Anomaly;
+import dev.minos.fault.FaultLog;
 import dev.minos.fault.internal.language.Remains;
 import dev.minos.history.History;
 import dev.minos.scenario.Cause;
@@ -8,24 +9,20 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.record.Clause;
-import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.record.WriteModeResult;
 import dev.minos.scenario.internal.result.EarlierReleases;
-import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RecordedRun;
-import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.result.Verdicts;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import dev.minos.scenario.internal.verdict.AnomalyKind;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.system.ReadMode;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -123,7 +120,7 @@ public record FailureKind(
     }
 
     /** Whether a run shows the failure with this key. Any run does if the key is null. */
-    public static boolean isShownBy(@Nullable String key, Path run) throws IOException {
+    public static boolean isShownBy(@Nullable String key, RecordedRun run) throws IOException {
         return key == null || recurs(key, shownBy(run));
     }
 
@@ -149,7 +146,7 @@ public record FailureKind(
     }
 
     /** The kind by which a run is grouped: the first of {@link #findings}, or null. */
-    public static @Nullable FailureKind of(Path run) throws IOException {
+    public static @Nullable FailureKind of(RecordedRun run) throws IOException {
         return findings(run).stream().findFirst().orElse(null);
     }
 
@@ -157,26 +154,24 @@ public record FailureKind(
      * The bugs that a run shows, the most specific symptom first. Empty if it did not fail, if its verdict is unknown, if
      * the testbed failed, or if its faults destroyed more than a store promises to tolerate.
      */
-    public static List<FailureKind> findings(Path run) throws IOException {
-        RunDirectory directory = new RunDirectory(run);
-        RunVerdict verdict = new RecordedRun(run).verdict();
-        return isBeyondTolerance(directory) ? List.of() : forbidden(directory, verdict);
+    public static List<FailureKind> findings(RecordedRun run) throws IOException {
+        RunVerdict verdict = run.verdict();
+        return isBeyondTolerance(run) ? List.of() : forbidden(run, verdict);
     }
 
     /** Everything that a run shows, whatever its faults: first what its scenario forbids, then expects, then allows. */
-    public static List<FailureKind> shownBy(Path run) throws IOException {
-        RunDirectory directory = new RunDirectory(run);
-        RunVerdict verdict = new RecordedRun(run).verdict();
-        List<FailureKind> kinds = new ArrayList<>(forbidden(directory, verdict));
+    public static List<FailureKind> shownBy(RecordedRun run) throws IOException {
+        RunVerdict verdict = run.verdict();
+        List<FailureKind> kinds = new ArrayList<>(forbidden(run, verdict));
         if (verdict.conclusion() != Conclusion.FAILED) {
-            kinds.addAll(anomalies(directory, verdict, Set.of(Expectation.VIOLATION)));
-            kinds.addAll(anomalies(directory, verdict, Set.of(Expectation.ANY)));
+            kinds.addAll(anomalies(run, verdict, Set.of(Expectation.VIOLATION)));
+            kinds.addAll(anomalies(run, verdict, Set.of(Expectation.ANY)));
         }
         return kinds;
     }
 
     /** Lost writes come first, because they also show as stale reads. */
-    private static List<FailureKind> forbidden(RunDirectory run, RunVerdict verdict) throws IOException {
+    private static List<FailureKind> forbidden(RecordedRun run, RunVerdict verdict) throws IOException {
         if (!verdict.isStoreFailure()) {
             return List.of();
         }
@@ -199,16 +194,16 @@ public record FailureKind(
         if (failures.isEmpty() && kinds.isEmpty()) {
             failures.addAll(EarlierReleases.failures(verdict.sentence()));
         }
-        kinds.addAll(StoreFailures.kinds(failures, run.nodes()));
+        kinds.addAll(StoreFailures.kinds(failures, run.files().nodes()));
         return kinds.isEmpty()
                 ? List.of(StoreFailures.other(verdict.sentence()))
                 : kinds.stream().distinct().toList();
     }
 
     /** The strongest mode comes first, because what violates it also shows in the weaker ones. */
-    private static List<FailureKind> anomalies(RunDirectory run, RunVerdict verdict, Set<Expectation> expected)
+    private static List<FailureKind> anomalies(RecordedRun run, RunVerdict verdict, Set<Expectation> expected)
             throws IOException {
-        List<ReadMode> declared = RunInfo.read(run.path()).systemModes();
+        List<ReadMode> declared = run.info().systemModes();
         List<FailureKind> kinds = verdict.modes().stream()
                 .filter(mode -> mode.verdict() == ModeResult.Word.VIOLATED
                         && expected.contains(mode.violatesClaim() ? Expectation.KEPT : mode.expectation()))
@@ -220,7 +215,7 @@ public record FailureKind(
         if (kinds.stream().noneMatch(FailureKind::isUndecided)) {
             return kinds;
         }
-        History history = new RecordedRun(run.path()).history();
+        History history = run.history();
         return kinds.stream().map(kind -> kind.decidedBy(history)).toList();
     }
 
@@ -274,28 +269,29 @@ public record FailureKind(
     }
 
     /**
-     * A quorum survives damage only to a minority of its disks, and never a voter that returns with an old copy of its
-     * own. A wiped member counts until it has rejoined.
+     * A quorum survives damage only to a minority of its disks, and never a voter that returns with an old copy of its own. A wiped
+     * member counts until it has rejoined.
      */
-    private static boolean isBeyondTolerance(RunDirectory run) throws IOException {
-        int size = RunInfo.read(run.path()).clusterSize();
-        Set<String> damaged = new HashSet<>();
-        Set<String> wiped = new HashSet<>();
-        for (FaultWindow step : FaultWindow.steps(run.faults())) {
-            Remains remains = Remains.of(step.fault());
-            String phase = step.phase();
-            List<String> hit = step.nodes();
-            if (phase.equals("healed") && remains == Remains.NO_FILES) {
-                hit.forEach(wiped::remove);
-            } else if (phase.equals("installed") && (remains == Remains.DAMAGED_FILES || remains == Remains.NO_FILES)) {
-                (remains == Remains.NO_FILES ? wiped : damaged).addAll(hit);
-                Set<String> harmed = new HashSet<>(damaged);
-                harmed.addAll(wiped);
-                if (2 * harmed.size() >= size) {
+    private static boolean isBeyondTolerance(RecordedRun run) throws IOException {
+        List<FaultSpan> harmful = new ArrayList<>();
+        for (FaultSpan fault : run.faults()) {
+            Remains remains = fault.wasActive() ? fault.remains() : Remains.NOTHING;
+            if (remains == Remains.OLD_FILES) {
+                return true;
+            }
+            if (remains == Remains.DAMAGED_FILES || remains == Remains.NO_FILES) {
+                harmful.removeIf(earlier -> earlier.remains() == Remains.NO_FILES
+                        && earlier.log().phase() == FaultLog.Phase.HEALED
+                        && earlier.toNanos() <= fault.certain().fromNanos());
+                harmful.add(fault);
+                if (2
+                                * harmful.stream()
+                                        .flatMap(one -> one.nodes().stream())
+                                        .distinct()
+                                        .count()
+                        >= run.info().clusterSize()) {
                     return true;
                 }
-            } else if (phase.equals("installed") && remains == Remains.OLD_FILES) {
-                return true;
             }
         }
         return false;

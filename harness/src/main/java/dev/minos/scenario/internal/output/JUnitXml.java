@@ -5,6 +5,7 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.DiskFaults;
 import java.util.ArrayList;
@@ -87,7 +88,7 @@ public final class JUnitXml {
 
     private static Case ofRun(RunResult result) {
         String problem = problem(result.conclusion());
-        List<String> disks = DiskFaults.of(result.directory(), result.verdict());
+        List<String> disks = DiskFaults.of(new RunDirectory(result.directory()), result.verdict());
         String inside = (problem.isEmpty() ? "" : element(problem, result.sentence(), "", disks)) + output(result);
         double millis = result.took().toMillis();
         return new Case(result.scenario().name(), "as expected", millis, problem, inside);

@@ -16,12 +16,12 @@ import dev.minos.scenario.internal.client.Pace;
 import dev.minos.scenario.internal.file.Suite;
 import dev.minos.scenario.internal.record.AtomicFiles;
 import dev.minos.scenario.internal.record.RunConditions;
+import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.record.RunFiles;
 import dev.minos.scenario.internal.record.Saturation;
-import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.DiskFaults;
 import dev.minos.scenario.internal.result.Figures;
 import dev.minos.scenario.internal.result.NotesJson;
-import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.system.SystemUnderTest;
@@ -71,7 +71,7 @@ public final class RunJson {
         lostWrites(root.putObject("lostWrites"), result.lostWrites());
         verdict.writeModes(root);
         verdict.checks().forEach(check -> root.withArrayProperty("checks").add(RunFiles.fields(check)));
-        DiskFaults.of(result.directory(), verdict)
+        DiskFaults.of(new RunDirectory(result.directory()), verdict)
                 .forEach(text -> root.withArrayProperty("diskFaults").add(text));
         ArrayNode unexplained = root.putArray("unexplainedResponses");
         verdict.recorded().unexplained().forEach(one -> unexplained.add(RunFiles.fields(one)));
@@ -90,7 +90,7 @@ public final class RunJson {
             online(root.putObject("online"), result.online());
         }
         conditions(root, verdict.conditions());
-        Availability.of(result).write(root);
+        result.availability().write(root);
         return root;
     }
 

@@ -11,7 +11,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.record.Reached;
-import dev.minos.scenario.internal.verdict.FaultTimeline.Span;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import dev.minos.scenario.internal.verdict.Vacuity;
 import dev.minos.system.Capability;
 import dev.minos.system.SystemUnderTest;
@@ -309,7 +309,7 @@ public final class Conditions {
      * The times without a leader in which no service is owed. Holding a fault for a slow failover must not convict a store
      * of a stall under a default that its owner never chose.
      */
-    public List<Span> excused() {
+    public List<FaultSpan> excused() {
         boolean isBounded = has(Capability.MINOS_NODE) || scenario.timing().statesRecovery();
         return !promises.failsOver() || (scenario.asksFor(Kind.FAILOVER) && !isBounded)
                 ? situations.vacancies()

@@ -1,13 +1,14 @@
 package dev.minos.scenario.internal.reach;
 
 import dev.minos.fault.FaultLog;
-import dev.minos.fault.internal.language.Impact;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.Condition.Kind;
 import dev.minos.scenario.internal.baseline.Baseline;
-import dev.minos.scenario.internal.verdict.FaultTimeline.Span;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.Interval;
+import dev.minos.scenario.internal.timeline.Topology;
 import dev.minos.system.Capability;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.Reply;
@@ -28,12 +29,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Counts each {@link Kind} of situation from a run's statuses, faults and responses. Safe for use by many threads. */
 public final class Situations {
-    private static final long OPEN = Long.MAX_VALUE;
+
     /** Only an endless run has more. */
     private static final int MOST_VACANCIES = 10_000;
 
@@ -44,8 +44,10 @@ public final class Situations {
     private final Leadership leadership = new Leadership();
     /** Null if the nodes report their leader. */
     private final @Nullable Takeover takeover;
-    /** The nodes that each active fault has taken away, by its id. */
-    private final Map<Integer, List<String>> away = new HashMap<>();
+    /** The active faults, by their ids. */
+    private final Map<Integer, FaultSpan> active = new HashMap<>();
+
+    private Set<String> away = Set.of();
 
     private final CasRaces races = new CasRaces();
     /** When each node that has yet to serve again was restarted. */
@@ -53,7 +55,7 @@ public final class Situations {
     /** When the faults were healed after which no write has been acknowledged. */
     private final List<Long> healed = new ArrayList<>();
     /** From each fault that took the leader away, or any node if none is reported, to the failover or the healing, with the nodes that it took. */
-    private final List<Span> vacancies = new ArrayList<>();
+    private final List<FaultSpan> vacancies = new ArrayList<>();
 
     private final Set<String> ready = new HashSet<>();
     private final Map<String, String> roles = new HashMap<>();
@@ -93,18 +95,23 @@ public final class Situations {
     }
 
     public synchronized void fault(FaultLog.Entry entry) {
-        Impact impact = Impact.of(entry.fault());
+        FaultSpan fault = FaultSpan.of(entry);
         if (entry.phase() == FaultLog.Phase.INSTALLED) {
-            List<String> taken =
-                    nodes.stream().filter(node -> takes(entry, impact, node)).toList();
-            if (impact.stopsNodes()) {
+            Set<String> before = away;
+            active.put(fault.id(), fault);
+            noteAbsences();
+            // A fault may take a node away by itself, or only together with those that are active.
+            List<String> alone = fault.alone(nodes).away();
+            List<String> taken = away.stream()
+                    .filter(node -> alone.contains(node) || !before.contains(node))
+                    .toList();
+            if (fault.impact().stopsNodes()) {
                 taken.forEach(leadership::stopped);
             }
             Leadership.Claim newest = leadership.newest();
-            away.put(entry.id(), taken);
-            noteAbsences();
+
             if (takeover == null ? newest != null && taken.contains(newest.node()) : !taken.isEmpty()) {
-                vacancies.add(new Span(entry.id(), Kind.FAILOVER.text(), entry.begunNanos(), OPEN, List.of(), taken));
+                vacancies.add(FaultSpan.of(fault.id(), Kind.FAILOVER.text(), fault.possible(), List.of(), taken));
                 Optional.ofNullable(newest).ifPresent(leadership::lose);
                 if (vacancies.size() > MOST_VACANCIES) {
                     vacancies.remove(0);
@@ -112,7 +119,7 @@ public final class Situations {
             }
             return;
         }
-        away.remove(entry.id());
+        active.remove(entry.id());
         noteAbsences();
         close(vacancy -> vacancy.id() == entry.id());
         if (entry.phase() != FaultLog.Phase.HEALED) {
@@ -120,13 +127,14 @@ public final class Situations {
             return;
         }
         healed.add(entry.nanos());
-        if (impact.restartsNodes()) {
+        if (fault.impact().restartsNodes()) {
             entry.nodes().forEach(ready::remove);
             entry.nodes().stream().filter(nodes::contains).forEach(node -> restarted.put(node, entry.nanos()));
         }
     }
 
     private void noteAbsences() {
+        away = new TreeSet<>(Topology.of(nodes, active.values()).away());
         if (takeover != null) {
             takeover.away(away(), clock.getAsLong());
         }
@@ -134,7 +142,7 @@ public final class Situations {
 
     /** The nodes that are stopped, or cut off from most others. */
     synchronized Set<String> away() {
-        return away.values().stream().flatMap(List::stream).collect(Collectors.toCollection(TreeSet::new));
+        return away;
     }
 
     /** See {@link Takeover#isSilent}. */
@@ -152,18 +160,6 @@ public final class Situations {
         return takeover == null ? null : takeover.stoppedKey();
     }
 
-    /** Whether the fault stops the node, or leaves it fewer than half of the nodes. */
-    private boolean takes(FaultLog.Entry entry, Impact impact, String node) {
-        if (impact != Impact.CUTS_LINKS) {
-            return impact.stopsNodes() && entry.nodes().contains(node);
-        }
-        long lost = nodes.stream()
-                .filter(other -> entry.links().contains(node + ">" + other)
-                        || entry.links().contains(other + ">" + node))
-                .count();
-        return 2 * lost > nodes.size();
-    }
-
     /** An operation of the client of the node {@code home} has just completed. */
     public synchronized void completed(Invocation operation, String home, Reply reply, long tookNanos) {
         long now = clock.getAsLong();
@@ -176,7 +172,7 @@ public final class Situations {
             add(Kind.CAS_RACE, races.add(Arrays.asList(operation.key(), values.get(0)), invoked, now, isOk));
         }
         String node = reply.node() != null && nodes.contains(reply.node()) ? reply.node() : home;
-        if (isOk && restarted.getOrDefault(node, OPEN) <= invoked) {
+        if (isOk && restarted.getOrDefault(node, Interval.OPEN) <= invoked) {
             restarted.remove(node);
             add(Kind.RESTART, 1);
         }
@@ -216,8 +212,9 @@ public final class Situations {
         return before - all.size();
     }
 
-    private void close(Predicate<Span> filter) {
-        vacancies.replaceAll(one -> one.toNanos() == OPEN && filter.test(one) ? one.until(clock.getAsLong()) : one);
+    private void close(Predicate<FaultSpan> filter) {
+        vacancies.replaceAll(
+                one -> one.toNanos() == Interval.OPEN && filter.test(one) ? one.until(clock.getAsLong()) : one);
     }
 
     private void add(Kind kind, long number) {
@@ -251,10 +248,10 @@ public final class Situations {
 
     /** Whether an active fault has taken the leader away, and no other node has replaced it. */
     synchronized boolean isVacant() {
-        return vacancies.stream().anyMatch(vacancy -> vacancy.toNanos() == OPEN);
+        return vacancies.stream().anyMatch(vacancy -> vacancy.toNanos() == Interval.OPEN);
     }
 
-    synchronized List<Span> vacancies() {
+    synchronized List<FaultSpan> vacancies() {
         return List.copyOf(vacancies);
     }
 

@@ -48,6 +48,11 @@ public record RunDirectory(Path path) {
         return path.resolve("status.jsonl");
     }
 
+    /** The starts, signals and exits of the nodes' processes. */
+    public Path processes() {
+        return path.resolve("processes.jsonl");
+    }
+
     public Path links() {
         return path.resolve("links.jsonl");
     }

@@ -1,30 +1,28 @@
 package dev.minos.scenario.internal.result;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.minos.fault.Fault;
 import dev.minos.history.History;
-import dev.minos.history.Outcome;
-import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.promise.WatchPromise;
-import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.timeline.FaultPeriod;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.Interval;
+import dev.minos.scenario.internal.timeline.Served;
+import dev.minos.scenario.internal.timeline.Topology;
 import dev.minos.scenario.internal.verdict.SustainedService;
-import dev.minos.system.Reply;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.WeakHashMap;
+import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -32,30 +30,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The share of time in which each mode of a run was served, as docs/design/measures.md defines it, and its latency.
- * Operations without a mode count as {@link Workload#WRITE}. Not modified once it is read.
- *
- * <p>It reads the lines of {@code history.jsonl} itself: a {@code History} keeps only the node that responded, and
- * not the one to which the client sent its request.
+ * Operations without a mode count as {@link Workload#WRITE}. Immutable.
  */
 public final class Availability {
     /** How long service must last after a fault to count as sustained. */
     public static final long SUSTAINED_NANOS = SustainedService.HOLD_NANOS;
 
     /** Of no run: it has no modes. */
-    public static final Availability NONE = new Availability(List.of(), List.of(), 0, 0);
-
-    /**
-     * Lives as long as the result whose directory is its key, since the verdict, the table, the pages and the JSON of
-     * a suite all ask for it. It is no component of {@link RunResult}, because a page is written from a directory alone.
-     */
-    private static final Map<Path, Kept> KEPT = Collections.synchronizedMap(new WeakHashMap<>());
+    public static final Availability NONE = new Availability(List.of(), List.of(), new Interval(0, 0));
 
     private final List<String> nodes;
-    private final List<FaultPhase> faults;
+    private final List<Period> faults;
     private final long begunNanos;
     private final long endNanos;
     /** The faults without the time of their injection and healing. */
-    private final List<FaultPhase> certain = new ArrayList<>();
+    private final List<Period> certain;
 
     private final Map<String, Map<String, Service>> byModeAndNode = new TreeMap<>();
     private final Map<String, Histogram> latencyMicros = new HashMap<>();
@@ -113,75 +102,107 @@ public final class Availability {
      * @param servedIn the faults during which a request was sent and then served
      * @param silentIn the faults that count as an outage from start to end
      */
-    private record Service(Outages outages, Set<FaultPhase> servedIn, List<FaultPhase> silentIn) {
+    private record Service(Outages outages, Set<Period> servedIn, List<Period> silentIn) {
         long servedNanos(long from, long to) {
             long served = outages.servedNanos(from, to);
-            for (FaultPhase phase : silentIn) {
-                if (phase.fromNanos() < to && from < phase.toNanos()) {
-                    served -= outages.servedNanos(Math.max(from, phase.fromNanos()), Math.min(to, phase.toNanos()));
+            for (Period period : silentIn) {
+                if (period.time.fromNanos() < to && from < period.time.toNanos()) {
+                    served -= outages.servedNanos(
+                            Math.max(from, period.time.fromNanos()), Math.min(to, period.time.toNanos()));
                 }
             }
             return served;
         }
     }
 
-    private record Invocation(String mode, String node, Service service, long nanos) {
+    private record Invocation(int row, String mode, String node, Service service, long nanos) {
         void failed() {
             service.outages.failed();
         }
 
-        void succeeded(long completedNanos, String responder, List<FaultPhase> phases) {
-            for (FaultPhase phase : phases) {
+        void succeeded(long completedNanos, String responder, List<Period> periods) {
+            for (Period period : periods) {
                 // Only the testbed's clients can follow a redirect across a partition.
-                if (phase.covers(completedNanos) && phase.separates(node, responder)) {
+                if (period.time.covers(completedNanos) && period.sides.separate(node, responder)) {
                     failed();
                     return;
                 }
-                if (phase.covers(completedNanos) && phase.covers(nanos)) {
-                    service.servedIn.add(phase);
+                if (period.time.covers(completedNanos) && period.time.covers(nanos)) {
+                    service.servedIn.add(period);
                 }
             }
             service.outages.succeeded(nanos, completedNanos);
         }
     }
 
-    private record Kept(List<String> stamp, Availability availability) {}
+    /** A time with at least one active fault, and the sides into which its faults divided the nodes. */
+    private record Period(Interval time, Topology.Sides sides) {}
 
-    private Availability(List<String> nodes, List<FaultPhase> faults, long begunNanos, long endNanos) {
+    private Availability(List<String> nodes, List<FaultSpan> spans, Interval clients) {
         this.nodes = nodes;
-        this.faults = faults;
-        this.begunNanos = begunNanos;
-        this.endNanos = endNanos;
+        this.begunNanos = clients.fromNanos();
+        this.endNanos = clients.toNanos();
+        // A partition has sides only while it is complete, but a node is still away while it restarts.
+        this.faults = periods(spans, fault -> fault.impact().silencesLinks() ? fault.certain() : fault.possible());
+        this.certain = periods(spans, FaultSpan::certain);
     }
 
-    /** Of a run directory of any release. A file that is absent counts as empty. */
-    public static Availability read(Path directory) throws IOException {
-        RunDirectory files = new RunDirectory(directory);
-        List<String> stamp = stamp(files);
-        synchronized (KEPT) {
-            for (Kept kept : KEPT.values()) {
-                if (kept.stamp.equals(stamp)) {
-                    return kept.availability;
-                }
+    private List<Period> periods(List<FaultSpan> spans, Function<FaultSpan, Interval> time) {
+        List<FaultSpan> timed =
+                spans.stream().map(fault -> fault.during(time.apply(fault))).toList();
+        return FaultPeriod.of(timed, new Interval(Long.MIN_VALUE, Interval.OPEN)).stream()
+                .filter(period -> !period.active().isEmpty())
+                .map(period -> new Period(period.time(), period.topology(nodes).sides()))
+                .toList();
+    }
+
+    /**
+     * Measures a run. A watcher moves on from a node that fails and never sees it recover, so watches do not count.
+     *
+     * @param clients the time in which the clients ran; the final reads come after it
+     */
+    public static Availability of(History history, List<String> nodes, List<FaultSpan> faults, Interval clients) {
+        Availability run = new Availability(nodes, faults, clients);
+        run.count(
+                history,
+                i -> Objects.requireNonNullElse(history.mode(i), Workload.WRITE),
+                i -> history.invokedNanos(i) < clients.toNanos()
+                        && !history.f(i).equals(WatchPromise.WATCH));
+        return run;
+    }
+
+    /** Measures a history without the files of a run. Its operations count for the node that it names, if any. */
+    public static Availability of(History history, IntFunction<String> mode) {
+        List<String> nodes = IntStream.range(0, history.size())
+                .mapToObj(i -> String.valueOf(history.askedNode(i)))
+                .distinct()
+                .toList();
+        Availability alone = new Availability(nodes, List.of(), new Interval(0, Interval.OPEN));
+        alone.count(history, mode, i -> true);
+        return alone;
+    }
+
+    private void count(History history, IntFunction<String> mode, IntPredicate counts) {
+        List<Invocation> requests = new ArrayList<>();
+        for (int i = 0; i < history.size(); i++) {
+            lastNanos = Math.max(lastNanos, Math.max(history.invokedNanos(i), history.completedNanos(i)));
+            if (counts.test(i)) {
+                requests.add(invoke(i, mode.apply(i), String.valueOf(history.askedNode(i)), history.invokedNanos(i)));
             }
         }
-        RunInfo run = RunInfo.read(directory);
-        List<FaultWindow> certain = FaultWindow.certain(files.faults());
-        // A partition has sides only while it is complete, but a node is still away while it restarts.
-        List<FaultWindow> active = Stream.concat(
-                        certain.stream().filter(one -> Fault.cutsLinks(one.fault())),
-                        FaultWindow.read(files.faults(), Long.MAX_VALUE).stream()
-                                .filter(one -> !Fault.cutsLinks(one.fault())))
-                .toList();
-        List<FaultPhase> phases = FaultPhase.of(active, run.nodes());
-        long ended = run.endedNanos() > 0 ? run.endedNanos() : Long.MAX_VALUE;
-        Availability read = new Availability(run.nodes(), phases, run.begunNanos(), ended);
-        read.certain.addAll(FaultPhase.of(certain, run.nodes()));
-        Map<String, Invocation> pending = new HashMap<>();
-        RunFiles.lines(files.history(), event -> read.add(event, pending));
-        pending.values().forEach(Invocation::failed);
-        read.nodes.forEach(read::findSilence);
-        return read;
+        requests.sort(Comparator.comparingInt(request -> history.ended(request.row)));
+        for (Invocation request : requests) {
+            if (Served.is(history, request.row)) {
+                long nanos = history.completedNanos(request.row);
+                request.succeeded(nanos, String.valueOf(history.node(request.row)), certain);
+                latencyMicros
+                        .computeIfAbsent(request.mode, first -> new Histogram(2))
+                        .recordValue(Math.max(0, nanos - request.nanos) / 1000);
+            } else {
+                request.failed();
+            }
+        }
+        nodes.forEach(this::findSilence);
     }
 
     /** Clients that wait in one mode send no request of another, so a node with any outage must show that it serves. */
@@ -189,97 +210,22 @@ public final class Availability {
         List<Service> services = byModeAndNode.values().stream()
                 .flatMap(byNode -> Stream.ofNullable(byNode.get(node)))
                 .toList();
-        for (FaultPhase phase : certain) {
-            long to = Math.min(phase.toNanos(), endNanos);
-            if (to - phase.fromNanos() >= Outages.PATIENCE_NANOS
-                    && services.stream().anyMatch(one -> one.outages.anyDuring(phase.fromNanos(), to))) {
-                services.stream().filter(one -> !one.servedIn.contains(phase)).forEach(one -> one.silentIn.add(phase));
+        for (Period period : certain) {
+            long to = Math.min(period.time.toNanos(), endNanos);
+            if (to - period.time.fromNanos() >= Outages.PATIENCE_NANOS
+                    && services.stream().anyMatch(one -> one.outages.anyDuring(period.time.fromNanos(), to))) {
+                services.stream()
+                        .filter(one -> !one.servedIn.contains(period))
+                        .forEach(one -> one.silentIn.add(period));
             }
         }
     }
 
-    /**
-     * Of a run that has just ended, whose verdict must neither wait nor fail: {@link #NONE} if it was endless, with a
-     * history of any length, or if its files cannot be read.
-     */
-    public static Availability of(RunResult result) {
-        if (result.scenario().timing().endless()) {
-            return NONE;
-        }
-        try {
-            Kept kept = new Kept(stamp(new RunDirectory(result.directory())), read(result.directory()));
-            KEPT.put(result.directory(), kept);
-            return kept.availability;
-        } catch (IOException e) {
-            return NONE;
-        }
-    }
-
-    /** Changes when one of the files that are read does. */
-    private static List<String> stamp(RunDirectory files) {
-        return Stream.of(files.run(), files.faults(), files.history())
-                .map(Path::toFile)
-                .map(file -> file.getAbsolutePath() + " " + file.length() + " " + file.lastModified())
-                .toList();
-    }
-
-    /** Of a history without the files of a run, whose operations count for the node that it names, if any. */
-    public static Availability of(History history, IntFunction<String> mode) {
-        List<Integer> all = IntStream.range(0, history.size()).boxed().toList();
-        List<String> nodes = all.stream()
-                .map(i -> String.valueOf(history.node(i)))
-                .distinct()
-                .toList();
-        Availability of = new Availability(nodes, List.of(), 0, Long.MAX_VALUE);
-        List<Invocation> requests = all.stream()
-                .map(i -> of.invoke(mode.apply(i), String.valueOf(history.node(i)), history.invokedNanos(i)))
-                .toList();
-        for (int i :
-                all.stream().sorted(Comparator.comparingInt(history::ended)).toList()) {
-            boolean served =
-                    history.outcome(i) == Outcome.OK || history.refused(i) || Reply.MISMATCH.equals(history.error(i));
-            of.lastNanos = Math.max(of.lastNanos, history.completedNanos(i));
-            if (served) {
-                requests.get(i).succeeded(history.completedNanos(i), "", List.of());
-            } else {
-                requests.get(i).failed();
-            }
-        }
-        return of;
-    }
-
-    private Invocation invoke(String mode, String node, long nanos) {
+    private Invocation invoke(int row, String mode, String node, long nanos) {
         Service service = byModeAndNode
                 .computeIfAbsent(mode, first -> new HashMap<>())
                 .computeIfAbsent(node, first -> new Service(new Outages(nanos), new HashSet<>(), new ArrayList<>()));
-        return new Invocation(mode, node, service, nanos);
-    }
-
-    private void add(JsonNode event, Map<String, Invocation> pending) {
-        long nanos = event.path("time").asLong();
-        lastNanos = Math.max(lastNanos, nanos);
-        String process = event.path("process").asText();
-        String type = event.path("type").asText();
-        // A watcher moves on from a node that fails, and so never sees it recover.
-        if (type.equals("invoke")
-                && nanos < endNanos
-                && !event.path("f").asText().equals(WatchPromise.WATCH)) {
-            String mode = event.path("mode").asText(Workload.WRITE);
-            pending.put(process, invoke(mode, event.path("node").asText(), nanos));
-            return;
-        }
-        Invocation request = pending.remove(process);
-        if (request == null) {
-            return;
-        }
-        if (type.equals("ok") || event.path("error").asText().equals(Reply.MISMATCH)) {
-            request.succeeded(nanos, event.path("node").asText(), certain);
-            latencyMicros
-                    .computeIfAbsent(request.mode, first -> new Histogram(2))
-                    .recordValue(Math.max(0, nanos - request.nanos) / 1000);
-        } else {
-            request.failed();
-        }
+        return new Invocation(row, mode, node, service, nanos);
     }
 
     public Set<String> modes() {
@@ -291,10 +237,11 @@ public final class Availability {
             return between(mode, begunNanos, endNanos);
         }
         Share sum = Share.NONE;
-        for (FaultPhase phase : faults) {
-            Collection<String> at =
-                    scope == Scope.FAULTS ? nodes : scope == Scope.MAJORITY ? phase.majority() : phase.minority();
-            sum = sum.plus(share(mode, at, phase.fromNanos(), phase.toNanos()));
+        for (Period period : faults) {
+            Collection<String> at = scope == Scope.FAULTS
+                    ? nodes
+                    : scope == Scope.MAJORITY ? period.sides.majority() : period.sides.minority();
+            sum = sum.plus(share(mode, at, period.time.fromNanos(), period.time.toNanos()));
         }
         return sum;
     }

@@ -8,7 +8,9 @@ import dev.minos.fault.internal.language.Trigger;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.Condition;
-import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.record.RunFiles;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.RunEvents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,23 +40,17 @@ public record ClusterAge(long writes, List<String> steps) {
     }
 
     /** Returns the age after this run. */
-    public ClusterAge after(Path run) throws IOException {
-        long more = new RecordedRun(run)
-                .stored()
-                .recorded()
-                .conditions()
-                .reached()
-                .counts()
-                .getOrDefault(Condition.Kind.WRITE.text(), 0L);
+    public ClusterAge after(RecordedRun run) throws IOException {
+        long more = run.stored().conditions().reached().counts().getOrDefault(Condition.Kind.WRITE.text(), 0L);
         // A replay that only waits would not see the steps of a recovery, or those of an operation.
-        List<RunEvents.Event> recoveries = RunEvents.events(run.resolve(RunEvents.FILE)).stream()
+        List<RunEvents.Event> recoveries = run.timeline().events().events().stream()
                 .filter(event -> event.isReceipt() || event.kind().equals(Trigger.Event.RESTART.text()))
                 .toList();
-        List<FaultWindow> operations = FaultWindow.read(new RunDirectory(run).faults(), Long.MAX_VALUE).stream()
-                .filter(fault -> FaultKind.find(fault.fault()).orElse(null) == FaultKind.ADMIN)
+        List<FaultSpan> operations = run.faults().stream()
+                .filter(fault -> fault.kind() == FaultKind.ADMIN)
                 .toList();
         List<String> all = new ArrayList<>(steps);
-        RunFiles.forEachField(RunFiles.object(run.resolve(RunEvents.STEPS)), (text, facts) -> {
+        RunFiles.forEachField(RunFiles.object(run.files().path().resolve(RunEvents.STEPS)), (text, facts) -> {
             long first = facts.path("first").asLong();
             if (first > 0
                     && text.matches("(create|rename) .*")

@@ -5,8 +5,8 @@ import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.internal.record.Reason;
 import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,60 +25,53 @@ public final class DiskFaults {
     private DiskFaults() {}
 
     /** Returns the {@link #sentences} of a run if the store failed it. */
-    public static List<String> of(Path run, RunVerdict verdict) {
+    public static List<String> of(RunDirectory run, RunVerdict verdict) {
         try {
-            return verdict.isStoreFailure()
-                    ? sentences(FaultWindow.read(new RunDirectory(run).faults(), Long.MAX_VALUE))
-                    : List.of();
+            return verdict.isStoreFailure() ? sentences(FaultSpan.read(run.faults())) : List.of();
         } catch (IOException unreadable) {
             return List.of("The faults cannot be read: " + Reason.of(unreadable));
         }
     }
 
     /** A sentence for each of the last crash points, for the last power failure, and for the disk that they assume. */
-    public static List<String> sentences(List<FaultWindow> all) {
-        List<FaultWindow> faults = all.stream()
-                .filter(FaultWindow::tookEffect)
-                .sorted(Comparator.comparingLong(FaultWindow::fromNanos))
+    public static List<String> sentences(List<FaultSpan> all) {
+        List<FaultSpan> faults = all.stream()
+                .filter(FaultSpan::tookEffect)
+                .sorted(Comparator.comparingLong(FaultSpan::fromNanos))
                 .toList();
-        FaultWindow power = faults.stream()
-                .filter(fault -> is(FaultKind.UNSYNC_DROP, fault) || is(FaultKind.TORN_WRITE, fault))
+        FaultSpan power = faults.stream()
+                .filter(fault -> fault.kind() == FaultKind.UNSYNC_DROP || fault.kind() == FaultKind.TORN_WRITE)
                 .reduce((earlier, later) -> later)
                 .orElse(null);
         List<String> struck = faults.stream()
-                .filter(fault -> fault.equals(power) || fault.evidence().containsKey(FileStep.EVIDENCE))
+                .filter(fault -> fault.equals(power) || fault.log().evidence().containsKey(FileStep.EVIDENCE))
                 .map(fault -> "At " + NodeRow.time(fault.fromNanos()) + ", " + String.join(", ", fault.nodes()) + " "
-                        + effect(fault.fault()) + details(fault) + ".")
+                        + effect(fault) + details(fault) + ".")
                 .toList();
         List<String> sentences =
                 new ArrayList<>(struck.subList(Math.max(0, struck.size() - MOST_LISTED), struck.size()));
         faults.stream()
-                .map(fault -> fault.evidence().getOrDefault(DiskSteps.HARSHNESS, ""))
+                .map(fault -> fault.log().evidence().getOrDefault(DiskSteps.HARSHNESS, ""))
                 .filter(text -> !text.isEmpty())
                 .distinct()
                 .forEach(disk -> sentences.add("The failure may need " + disk + "."));
         return sentences;
     }
 
-    private static String effect(String line) {
-        String other = "met '" + line + "'";
-        return FaultKind.find(line)
-                .map(kind -> EFFECTS.getOrDefault(kind, other))
-                .orElse(other);
+    private static String effect(FaultSpan fault) {
+        String other = "met '" + fault.fault() + "'";
+        return fault.kind() == null ? other : EFFECTS.getOrDefault(fault.kind(), other);
     }
 
     /** The step at which the fault struck, if any, and what the disks did, each after a space. */
-    public static String details(FaultWindow fault) {
-        String step = fault.evidence().get(FileStep.EVIDENCE);
+    public static String details(FaultSpan fault) {
+        String step = fault.log().evidence().get(FileStep.EVIDENCE);
         String damage = fault.nodes().stream()
-                .filter(fault.evidence()::containsKey)
-                .map(node ->
-                        node + ": " + fault.evidence().getOrDefault(node, "").split("; then ", 2)[0])
+                .filter(fault.log().evidence()::containsKey)
+                .map(node -> node + ": "
+                        + fault.log().evidence().getOrDefault(node, "").split("; then ", 2)[0])
                 .collect(Collectors.joining("; ", " (", ")"));
-        return (step == null ? "" : " " + FileStep.parse(step).moment()) + (is(FaultKind.KILL, fault) ? "" : damage);
-    }
-
-    private static boolean is(FaultKind kind, FaultWindow fault) {
-        return FaultKind.find(fault.fault()).orElse(null) == kind;
+        return (step == null ? "" : " " + FileStep.parse(step).moment())
+                + (fault.kind() == FaultKind.KILL ? "" : damage);
     }
 }

@@ -1,19 +1,18 @@
 package dev.minos.scenario.internal.result;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
-import dev.minos.history.Outcome;
 import dev.minos.scenario.internal.record.Clause;
-import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.status.LogExcerpts;
 import dev.minos.scenario.internal.status.LogTemplates;
+import dev.minos.scenario.internal.timeline.NodeSpan;
+import dev.minos.scenario.internal.timeline.Served;
+import dev.minos.scenario.internal.timeline.StatusSample;
+import dev.minos.scenario.internal.timeline.Timeline;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.scenario.internal.verdict.TrafficKinds;
-import dev.minos.system.Reply;
 import dev.minos.system.Transaction;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -53,37 +52,29 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
                 .toList();
     }
 
-    public static List<NodeRow> of(Path run, History history) throws IOException {
-        RunDirectory files = new RunDirectory(run);
-        Map<String, JsonNode> last = new HashMap<>();
+    /** @param history the run's, or an empty one if that is too long to read */
+    public static List<NodeRow> of(RecordedRun run, History history) throws IOException {
+        Timeline timeline = run.timeline();
+        Map<String, StatusSample> last = timeline.statusesAt(Long.MAX_VALUE);
         Map<String, String> outages = new HashMap<>();
-        RunFiles.lines(files.status(), sample -> {
-            String node = sample.path("node").asText();
-            last.put(node, sample);
-            if (sample.has("error") || !sample.path("ready").asBoolean(true)) {
-                outages.putIfAbsent(
-                        node, "not ready since " + time(sample.path("time").asLong()));
+        for (StatusSample sample : timeline.statuses()) {
+            if (sample.error() != null || !sample.ready()) {
+                outages.putIfAbsent(sample.node(), "not ready since " + time(sample.nanos()));
             } else {
-                outages.remove(node);
+                outages.remove(sample.node());
             }
-        });
-        RunFiles.lines(run.resolve("processes.jsonl"), event -> {
-            if (event.path("verdict").asText().equals("crash")) {
-                outages.put(
-                        event.path("node").asText(),
-                        "exited with code " + event.path("code").asInt() + " at "
-                                + time(event.path("time").asLong()));
-            }
-        });
-        List<String> nodes = RunInfo.read(run).nodes();
-        LogExcerpts logs = new LogExcerpts(files.nodes(), nodes);
-        boolean namesLeaders = last.values().stream().anyMatch(sample -> sample.hasNonNull("leader"));
-        Map<String, Set<Long>> redirects = history.size() == 0 ? Map.of() : redirects(files.history());
+        }
+        timeline.crashes()
+                .forEach(crash -> outages.put(
+                        crash.node(), "exited with code " + crash.exitCode() + " at " + time(crash.nanos())));
+        List<String> nodes = run.info().nodes();
+        LogExcerpts logs = new LogExcerpts(run.files().nodes(), nodes);
+        boolean namesLeaders = last.values().stream().anyMatch(sample -> sample.leader() != null);
         List<NodeRow> rows = new ArrayList<>();
         for (String node : nodes) {
-            JsonNode sample = last.get(node);
+            StatusSample sample = last.get(node);
             String status = sample == null ? "not sampled" : status(sample, namesLeaders ? "no leader" : "");
-            Requests requests = Requests.of(history, node, redirects.getOrDefault(node, Set.of()));
+            Requests requests = Requests.of(history, node);
             List<String> failing = Stream.concat(Stream.ofNullable(outages.get(node)), requests.failing())
                     .toList();
             List<String> log = Stream.concat(
@@ -96,49 +87,36 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
         return rows;
     }
 
-    /** When the requests began that each node passed on to another. Only the file names both nodes. */
-    private static Map<String, Set<Long>> redirects(Path history) throws IOException {
-        Map<JsonNode, JsonNode> open = new HashMap<>();
-        Map<String, Set<Long>> byNode = new HashMap<>();
-        RunFiles.lines(history, event -> {
-            JsonNode invocation = open.remove(event.path("process"));
-            if (event.path("type").asText().equals("invoke")) {
-                open.put(event.path("process"), event);
-            } else if (invocation != null && !invocation.path("node").equals(event.path("node"))) {
-                byNode.computeIfAbsent(invocation.path("node").asText(), none -> new HashSet<>())
-                        .add(invocation.path("time").asLong());
-            }
-        });
-        return byNode;
-    }
-
-    private static String status(JsonNode sample, String withoutLeader) {
-        if (sample.has("error")) {
-            return "the status request fails: " + sample.path("error").asText();
+    private static String status(StatusSample sample, String withoutLeader) {
+        if (sample.error() != null) {
+            return "the status request fails: " + sample.error();
         }
-        String role = sample.path("role").asText("unknown");
-        String leader =
-                sample.hasNonNull("leader") ? "follows " + sample.path("leader").asText() : withoutLeader;
-        return Stream.concat(
-                        Stream.of(role.equals("unknown") ? "running" : role, role.equals("leader") ? "" : leader),
-                        Stream.of("term", "commit", "applied")
-                                .filter(field -> sample.path(field).asLong() > 0)
-                                .map(field -> field + " " + sample.path(field).asLong()))
+        String leader = sample.leader() != null ? "follows " + sample.leader() : withoutLeader;
+        return Stream.of(
+                        sample.role().equals(NodeSpan.UNKNOWN) ? "running" : sample.role(),
+                        sample.leads() ? "" : leader,
+                        number("term", sample.term()),
+                        number("commit", sample.commit()),
+                        number("applied", sample.applied()))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", "));
     }
 
+    private static String number(String name, long value) {
+        return value > 0 ? name + " " + value : "";
+    }
+
     /** The rows of a node's requests that failed or are indeterminate: all, and those since each kind's last success. */
     private record Requests(History history, List<Integer> all, Map<String, List<Integer>> latest) {
-        static Requests of(History history, String node, Set<Long> redirectedNanos) {
+        static Requests of(History history, String node) {
             Requests found = new Requests(history, new ArrayList<>(), new TreeMap<>());
             for (int i = 0; i < history.size(); i++) {
                 boolean isOwn = node.equals(history.node(i));
-                if (!isOwn && !redirectedNanos.contains(history.invokedNanos(i))) {
+                if (!isOwn && !node.equals(history.askedNode(i))) {
                     continue;
                 }
                 String kind = (history.mode(i) == null ? "" : history.mode(i) + " ") + kindOf(history, i);
-                if (history.outcome(i) == Outcome.OK || history.refused(i) || Reply.MISMATCH.equals(history.error(i))) {
+                if (Served.is(history, i)) {
                     found.latest.remove(kind);
                 } else if (isOwn && history.error(i) != null) {
                     found.all.add(i);

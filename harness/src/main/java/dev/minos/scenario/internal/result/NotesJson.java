@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.scenario.Check;
 import dev.minos.scenario.internal.record.Clause;
+import dev.minos.scenario.internal.record.RunFiles;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.scenario.internal.verdict.Note.Effect;

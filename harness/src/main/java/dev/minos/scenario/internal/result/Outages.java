@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.result;
 
+import dev.minos.scenario.internal.timeline.Interval;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,18 +12,11 @@ import java.util.List;
  */
 final class Outages {
     static final long PATIENCE_NANOS = Duration.ofMillis(500).toNanos();
-    private static final long NEVER = Long.MAX_VALUE;
 
     private final long firstNanos;
-    private final List<Span> ended = new ArrayList<>();
+    private final List<Interval> ended = new ArrayList<>();
     private long lastSuccessNanos;
-    private long sinceNanos = NEVER;
-
-    private record Span(long fromNanos, long toNanos) {
-        long overlap(long from, long to) {
-            return Math.max(0, Math.min(to, toNanos) - Math.max(from, fromNanos));
-        }
-    }
+    private long sinceNanos = Interval.OPEN;
 
     /** @param firstNanos when the first request was sent; nothing is known of the time before */
     Outages(long firstNanos) {
@@ -37,10 +31,10 @@ final class Outages {
     void succeeded(long invokedNanos, long completedNanos) {
         sinceNanos = Math.min(sinceNanos, Math.max(invokedNanos + PATIENCE_NANOS, lastSuccessNanos));
         if (sinceNanos < completedNanos) {
-            ended.add(new Span(sinceNanos, completedNanos));
+            ended.add(new Interval(sinceNanos, completedNanos));
         }
         lastSuccessNanos = completedNanos;
-        sinceNanos = NEVER;
+        sinceNanos = Interval.OPEN;
     }
 
     boolean anyDuring(long from, long to) {
@@ -48,11 +42,11 @@ final class Outages {
     }
 
     long observedNanos(long from, long to) {
-        return new Span(firstNanos, NEVER).overlap(from, to);
+        return new Interval(firstNanos, Interval.OPEN).overlap(from, to);
     }
 
     long servedNanos(long from, long to) {
-        long served = observedNanos(from, to) - new Span(sinceNanos, NEVER).overlap(from, to);
+        long served = observedNanos(from, to) - new Interval(sinceNanos, Interval.OPEN).overlap(from, to);
         return served - ended.stream().mapToLong(span -> span.overlap(from, to)).sum();
     }
 }

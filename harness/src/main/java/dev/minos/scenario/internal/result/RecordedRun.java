@@ -12,6 +12,10 @@ import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.record.RunFiles;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.Interval;
+import dev.minos.scenario.internal.timeline.Timeline;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.system.ReadMode;
@@ -25,7 +29,10 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The directory of a run of any release, and its verdict: as it was stored, or derived again. Immutable. */
+/**
+ * The directory of a run of any release: its description, its timeline, its history, and its verdict as it was stored or as it is
+ * derived again. Each file is read once, when it is first needed. Belongs to one thread.
+ */
 public final class RecordedRun {
     /** The file with the warnings of the preflight, one a line. */
     public static final String WARNINGS = "warnings.txt";
@@ -38,6 +45,10 @@ public final class RecordedRun {
 
     private final Map<String, Expectation> expectations;
     private final RunVerdict stored;
+    private @Nullable List<FaultSpan> faults;
+    private @Nullable Timeline timeline;
+    private @Nullable History history;
+    private @Nullable RunVerdict derived;
 
     /** @throws HistoryFormatException if a file is malformed */
     public RecordedRun(Path path) throws IOException {
@@ -110,6 +121,34 @@ public final class RecordedRun {
                 .orElse(MissingNode.getInstance());
     }
 
+    public RunDirectory files() {
+        return directory;
+    }
+
+    public RunInfo info() {
+        return run;
+    }
+
+    /** Returns the faults of the {@link #timeline} without reading the rest, which is long in an endless run. */
+    public List<FaultSpan> faults() throws IOException {
+        if (faults == null) {
+            faults = FaultSpan.read(directory.faults());
+        }
+        return faults;
+    }
+
+    public Timeline timeline() throws IOException {
+        if (timeline == null) {
+            timeline = Timeline.read(directory, run.nodes(), faults());
+        }
+        return timeline;
+    }
+
+    public Availability availability() throws IOException {
+        Interval clients = new Interval(run.begunNanos(), run.endedNanos() > 0 ? run.endedNanos() : Interval.OPEN);
+        return Availability.of(history(), run.nodes(), faults(), clients);
+    }
+
     /** The verdict that the run reached, without a check. Unknown if it was killed. */
     public RunVerdict stored() {
         return stored;
@@ -164,14 +203,22 @@ public final class RecordedRun {
 
     /** Empty if the run has none. It may have been compressed since. */
     public History history() throws IOException {
-        Path plain = directory.history();
-        Path file = Files.exists(plain) ? plain : plain.resolveSibling(plain.getFileName() + ".gz");
-        return Files.exists(file) ? Histories.read(file) : History.builder().build();
+        if (history == null) {
+            Path plain = directory.history();
+            Path file = Files.exists(plain) ? plain : plain.resolveSibling(plain.getFileName() + ".gz");
+            history = Files.exists(file)
+                    ? Histories.read(file)
+                    : History.builder().build();
+        }
+        return history;
     }
 
     /** The stored verdict, or for a run that was killed the one that its history allows. */
     public RunVerdict verdict() throws IOException {
-        return isFinished() ? stored : recheck(history());
+        if (derived == null) {
+            derived = isFinished() ? stored : recheck(history());
+        }
+        return derived;
     }
 
     /**
@@ -216,9 +263,9 @@ public final class RecordedRun {
             case INTERRUPTED -> Notes.of(Effect.INTERRUPTED.of(""));
             case NONE, LOST_WRITES, VIOLATION_NOT_SHOWN -> Notes.NONE;
         };
-        RunVerdict derived = Verdicts.of(modes, recorded.with(implied));
+        RunVerdict again = Verdicts.of(modes, recorded.with(implied));
         boolean isOnlyStored = cause != Cause.NONE && cause != Cause.ANOMALY && cause != Cause.VIOLATION_NOT_SHOWN;
-        return isOnlyStored && derived.cause() == cause ? derived.saying(derived.conclusion(), cause, said) : derived;
+        return isOnlyStored && again.cause() == cause ? again.saying(again.conclusion(), cause, said) : again;
     }
 
     /**

@@ -20,6 +20,7 @@ import dev.minos.scenario.internal.client.Pace;
 import dev.minos.scenario.internal.file.WorkloadReader;
 import dev.minos.scenario.internal.record.MinosVersion;
 import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.record.RunFiles;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
 import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.system.Guarantee;

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.result;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.checker.Anomaly;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Check;
 import dev.minos.scenario.Conclusion;
@@ -9,10 +10,12 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.record.RunConditions;
+import dev.minos.scenario.internal.record.RunFiles;
 import dev.minos.scenario.internal.record.WriteModeResult;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.Notes;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +54,14 @@ public record RunVerdict(
     public List<Check> checks() {
         return Stream.concat(modes.stream().flatMap(mode -> Checks.of(mode).stream()), notes().checks().stream())
                 .toList();
+    }
+
+    /** Returns the anomaly that the sentence describes, if it begins with one. */
+    public Optional<Anomaly> quotedAnomaly() {
+        return conclusion == Conclusion.FAILED
+                ? Optional.empty()
+                : Verdicts.leading(modes, notes())
+                        .flatMap(mode -> mode.anomalies().stream().findFirst());
     }
 
     public boolean has(Clause.Kind kind) {

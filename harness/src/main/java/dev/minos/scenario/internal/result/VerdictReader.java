@@ -17,9 +17,10 @@ import dev.minos.scenario.Window;
 import dev.minos.scenario.internal.record.Reached;
 import dev.minos.scenario.internal.record.Recovery;
 import dev.minos.scenario.internal.record.RunConditions;
+import dev.minos.scenario.internal.record.RunFiles;
 import dev.minos.scenario.internal.record.Saturation;
 import dev.minos.scenario.internal.record.WriteModeResult;
-import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import dev.minos.system.internal.spi.UnexplainedResponses;
 import java.time.Duration;
 import java.util.Arrays;
@@ -230,7 +231,7 @@ record VerdictReader(Set<String> nodeLocal) {
         return new Window(
                 json.path("id").asInt(),
                 fault,
-                FaultTimeline.namesAService(fault),
+                FaultSpan.namesAService(fault),
                 json.path("from").asLong(),
                 json.path("to").asLong(),
                 traffic,

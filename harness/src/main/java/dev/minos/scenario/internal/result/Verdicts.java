@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -107,10 +108,7 @@ public final class Verdicts {
 
     private RunVerdict firstThatApplies() {
         Notes seen = recorded.notes();
-        List<ModeResult> broken = modes.stream()
-                .filter(mode -> !mode.met() && mode.verdict() == ModeResult.Word.VIOLATED)
-                .sorted(Comparator.comparing(Verdicts::isAvailability))
-                .toList();
+        List<ModeResult> broken = broken(modes);
         if (!broken.isEmpty() || seen.has(Effect.STORE_FAILED)) {
             return everyFailure(broken, seen);
         }
@@ -147,9 +145,23 @@ public final class Verdicts {
                         .collect(Collectors.joining(", ", "as expected; ", "")));
     }
 
-    /** Names each kind of failure, the cause first. Unavailability follows from any other, so it leads only alone. */
+    private static List<ModeResult> broken(List<ModeResult> modes) {
+        return modes.stream()
+                .filter(mode -> !mode.met() && mode.verdict() == ModeResult.Word.VIOLATED)
+                .sorted(Comparator.comparing(Verdicts::isAvailability))
+                .toList();
+    }
+
+    /** Returns the mode whose anomaly begins the sentence. Unavailability follows from any other failure, so it leads only alone. */
+    static Optional<ModeResult> leading(List<ModeResult> modes, Notes seen) {
+        return broken(modes).stream()
+                .findFirst()
+                .filter(first -> !seen.has(Effect.STORE_FAILED) || !isAvailability(first));
+    }
+
+    /** Names each kind of failure, the cause first. */
     private RunVerdict everyFailure(List<ModeResult> broken, Notes seen) {
-        boolean isAnomaly = !broken.isEmpty() && (!seen.has(Effect.STORE_FAILED) || !isAvailability(broken.get(0)));
+        boolean isAnomaly = leading(modes, seen).isPresent();
         String others = broken.stream()
                 .skip(isAnomaly ? 1 : 0)
                 .map(mode -> mode.subject().title())

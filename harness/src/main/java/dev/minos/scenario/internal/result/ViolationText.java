@@ -3,14 +3,13 @@ package dev.minos.scenario.internal.result;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.internal.explain.OperationPicture;
 import dev.minos.checker.internal.text.Phrases;
-import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.record.Reason;
-import dev.minos.scenario.internal.status.NodeTrack;
+import dev.minos.scenario.internal.timeline.NodeTrack;
 import dev.minos.scenario.internal.verdict.BoundCheck;
 import dev.minos.scenario.internal.verdict.Note;
 import java.io.IOException;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The anomalies of a run and the state of its nodes, for the terminal and for a failed JUnit test. */
 public final class ViolationText {
@@ -40,20 +40,20 @@ public final class ViolationText {
      * @param directory the run's directory
      */
     public static List<String> lines(List<ModeResult> modes, Path directory) {
-        return lines(modes, directory, Set.of());
+        return read(directory, run -> lines(modes, run, Set.of()));
     }
 
-    private static List<String> lines(List<ModeResult> modes, Path directory, Set<String> hidden) {
+    private static List<String> lines(List<ModeResult> modes, RecordedRun run, Set<String> hidden) {
         List<String> lines = new ArrayList<>();
         for (ModeResult mode : modes) {
             if ((mode.expectation() != Expectation.ANY || mode.violatesClaim())
                     && !mode.anomalies().isEmpty()) {
                 separate(lines);
-                of(mode, directory, hidden).forEach(line -> lines.add(line.isEmpty() ? line : "  " + line));
+                of(mode, run, hidden).forEach(line -> lines.add(line.isEmpty() ? line : "  " + line));
                 separate(lines);
             }
         }
-        List<String> nodes = ofNodes(directory);
+        List<String> nodes = ofNodes(run);
         if (!nodes.isEmpty()) {
             separate(lines);
             nodes.forEach(line -> lines.add("  " + line));
@@ -64,49 +64,50 @@ public final class ViolationText {
 
     /** The rows of the nodes and the disk faults of a run that the store failed, without indentation. */
     public static List<String> ofNodes(Path directory) {
+        return read(directory, ViolationText::ofNodes);
+    }
+
+    private static List<String> ofNodes(RecordedRun run) {
         List<String> lines = new ArrayList<>();
         try {
-            RunVerdict verdict = new RecordedRun(directory).stored();
+            RunVerdict verdict = run.stored();
             for (Note crash : NodeRow.traces(verdict)) {
                 lines.add("the log of " + AnomalyText.plain(crash.clause().node()) + " at its crash:");
                 crash.trace().forEach(line -> lines.add("  | " + AnomalyText.plain(line)));
             }
             if (NodeRow.areDue(verdict)) {
                 lines.add("nodes at the end, each with its most frequent error and the log lines that only it has:");
-                NodeRow.of(directory, history(directory)).forEach(row -> lines.addAll(row.lines()));
+                NodeRow.of(run, history(run)).forEach(row -> lines.addAll(row.lines()));
             }
-            List<String> faults = DiskFaults.of(directory, verdict);
+            List<String> faults = verdict.isStoreFailure() ? DiskFaults.sentences(run.faults()) : List.of();
             if (!faults.isEmpty()) {
                 lines.add("crash points and disk faults:");
                 faults.forEach(text -> lines.add("  - " + AnomalyText.plain(text)));
             }
         } catch (IOException unreadable) {
-            lines.add(AnomalyText.plain("the files of the run cannot be read: " + Reason.of(unreadable)));
+            lines.add(unreadable(unreadable));
         }
         return lines;
     }
 
     /** The {@link #lines} of a run without what it says elsewhere: the quoted anomaly, staleness bounds and Knossos' opinion. */
     public static List<String> below(RunResult result) {
-        return unquoted(result.verdict(), lines(result.modes(), result.directory(), SHOWN_ELSEWHERE));
+        return unquoted(result.verdict(), read(result.directory(), run -> lines(result.modes(), run, SHOWN_ELSEWHERE)));
     }
 
     /** The same for the anomalies of one mode, without indentation. */
     public static List<String> below(RunResult result, ModeResult mode) {
-        return unquoted(result.verdict(), of(mode, result.directory(), SHOWN_ELSEWHERE));
+        return unquoted(result.verdict(), read(result.directory(), run -> of(mode, run, SHOWN_ELSEWHERE)));
     }
 
     /** These lines without the anomaly that the verdict's sentence quotes. */
     public static List<String> unquoted(RunVerdict verdict, List<String> lines) {
         List<String> rest = new ArrayList<>(lines);
-        verdict.modes().stream()
-                .flatMap(mode -> mode.anomalies().stream().limit(1))
-                .filter(first -> verdict.sentence().contains(first.description().replaceFirst("^The ", "")))
-                .forEach(quoted -> {
-                    String named = AnomalyText.plain(quoted.name() + ": " + quoted.description());
-                    rest.replaceAll(line -> line.replace(named, AnomalyText.plain(quoted.name() + ":")));
-                    rest.removeIf(line -> line.strip().equals(quoted.description()));
-                });
+        verdict.quotedAnomaly().ifPresent(quoted -> {
+            String named = AnomalyText.plain(quoted.name() + ": " + quoted.description());
+            rest.replaceAll(line -> line.replace(named, AnomalyText.plain(quoted.name() + ":")));
+            rest.removeIf(line -> line.strip().equals(quoted.description()));
+        });
         return rest;
     }
 
@@ -138,12 +139,12 @@ public final class ViolationText {
     }
 
     /** The anomalies of one mode, and its details except the hidden ones. */
-    private static List<String> of(ModeResult mode, Path directory, Set<String> hidden) {
+    private static List<String> of(ModeResult mode, RecordedRun run, Set<String> hidden) {
         List<String> lines = new ArrayList<>();
         lines.add(ModeStatus.Kind.ofViolation(mode).note() + " violation in " + mode.mode() + ":");
         List<Operation> cited = List.of();
         if (mode.violations().isEmpty()) {
-            History history = history(directory);
+            History history = history(run);
             lines.addAll(AnomalyText.lines(mode.anomalies(), mode.details(), history));
             cited = mode.anomalies().isEmpty()
                     ? cited
@@ -166,7 +167,7 @@ public final class ViolationText {
                 cited = example.shown();
             }
         }
-        lines.addAll(roles(cited, directory));
+        lines.addAll(roles(cited, run));
         if (mode.staleness() != null && mode.staleness().stale() > 0) {
             lines.add(staleReads(mode));
         }
@@ -177,10 +178,10 @@ public final class ViolationText {
     }
 
     /** What each node was while it served the last operations. */
-    private static List<String> roles(List<Operation> cited, Path directory) {
+    private static List<String> roles(List<Operation> cited, RecordedRun run) {
         List<NodeTrack> tracks;
         try {
-            tracks = NodeTrack.of(List.of(), RunFiles.lines(directory.resolve("status.jsonl")));
+            tracks = run.timeline().tracks();
         } catch (IOException unreadable) {
             return List.of();
         }
@@ -203,12 +204,25 @@ public final class ViolationText {
     }
 
     /** Empty if it cannot be read: the evidence is then printed without a picture. */
-    private static History history(Path directory) {
-        Path file = directory.resolve("history.jsonl");
+    private static History history(RecordedRun run) {
         try {
-            return Files.size(file) > MAX_HISTORY_BYTES ? History.builder().build() : Histories.read(file);
+            return Files.size(run.files().history()) > MAX_HISTORY_BYTES
+                    ? History.builder().build()
+                    : run.history();
         } catch (IOException unreadable) {
             return History.builder().build();
         }
+    }
+
+    private static List<String> read(Path directory, Function<RecordedRun, List<String>> lines) {
+        try {
+            return lines.apply(new RecordedRun(directory));
+        } catch (IOException e) {
+            return List.of(unreadable(e));
+        }
+    }
+
+    private static String unreadable(IOException failure) {
+        return AnomalyText.plain("the files of the run cannot be read: " + Reason.of(failure));
     }
 }

@@ -2,7 +2,7 @@ package dev.minos.scenario.internal.rule;
 
 import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.verdict.ClusterFacts;
-import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.scenario.internal.verdict.FaultOutcomes;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.scenario.internal.verdict.Notes;
 import java.util.ArrayList;
@@ -21,31 +21,31 @@ final class FaultRules {
     }
 
     private static List<String> unverified(FinishedRun run) {
-        FaultTimeline timeline = run.cluster().timeline();
+        FaultOutcomes outcomes = run.cluster().outcomes();
         List<String> unverified = new ArrayList<>();
         boolean othersSuffice =
-                run.policy().toleratesUnverifiedFaults() && !timeline.spans().isEmpty();
+                run.policy().toleratesUnverifiedFaults() && !outcomes.spans().isEmpty();
         if (!othersSuffice && !run.isStopped()) {
-            unverified.addAll(timeline.unshown());
+            unverified.addAll(outcomes.unshown());
         }
         if (!run.policy().toleratesSkippedFaults()) {
-            timeline.skipped().stream().distinct().forEach(unverified::add);
+            outcomes.skipped().stream().distinct().forEach(unverified::add);
         }
         if (run.scenario().rounds() > 1) {
             // The rule on the purpose names the steps that took effect in no round.
-            unverified.retainAll(timeline.forcedStops());
+            unverified.retainAll(outcomes.forcedStops());
         }
-        if (run.scenario().breaks() && (run.traffic().windows().isEmpty() || timeline.metNothing())) {
+        if (run.scenario().breaks() && (run.traffic().windows().isEmpty() || outcomes.metNothing())) {
             unverified.add("no fault took effect");
         }
         return unverified;
     }
 
     static Notes plan(FinishedRun run) {
-        FaultTimeline timeline = run.cluster().timeline();
-        List<String> cutShort = timeline.cutShort().stream().distinct().toList();
+        FaultOutcomes outcomes = run.cluster().outcomes();
+        List<String> cutShort = outcomes.cutShort().stream().distinct().toList();
         return Effect.UNTESTED
-                .ofAll(run.policy().holdsToPlan() ? timeline.late() : List.of())
+                .ofAll(run.policy().holdsToPlan() ? outcomes.late() : List.of())
                 .and(
                         run.policy().toleratesHealingByHand()
                                 ? Notes.remark(
@@ -81,7 +81,7 @@ final class FaultRules {
         }
         return Effect.TESTBED_FAILED
                 .ofAll(run.observed().troubles())
-                .and(Effect.TESTBED_FAILED.ofAll(cluster.timeline().unhealedApartFrom(down)))
+                .and(Effect.TESTBED_FAILED.ofAll(cluster.outcomes().unhealedApartFrom(down)))
                 .and(new Notes(run.observed().finals().notes().with(Effect.TESTBED_FAILED)));
     }
 
@@ -97,6 +97,6 @@ final class FaultRules {
     }
 
     static Notes forcedStops(FinishedRun run) {
-        return Notes.remark(run.cluster().timeline().forcedStopsApartFrom(unverified(run)));
+        return Notes.remark(run.cluster().outcomes().forcedStopsApartFrom(unverified(run)));
     }
 }

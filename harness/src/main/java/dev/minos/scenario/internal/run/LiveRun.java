@@ -3,7 +3,7 @@ package dev.minos.scenario.internal.run;
 import dev.minos.checker.online.OnlineVerdict;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
-import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.scenario.internal.verdict.FaultOutcomes;
 import dev.minos.system.NodeStatus;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 public record LiveRun(
         List<String> nodes,
         Network network,
-        FaultTimeline timeline,
+        FaultOutcomes outcomes,
         Supplier<Map<String, NodeStatus>> statuses,
         Supplier<Map<Link, Long>> bytes,
         Supplier<Map<String, OnlineVerdict>> verdicts,

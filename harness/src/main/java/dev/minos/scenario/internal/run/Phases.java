@@ -11,7 +11,7 @@ import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.reach.Conditions;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.status.FailureSource;
-import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.scenario.internal.verdict.FaultOutcomes;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.system.internal.spi.Simulated;
@@ -30,7 +30,7 @@ record Phases(
         AcknowledgedWrites writes,
         Conditions conditions,
         NodeFailures failures,
-        FaultTimeline timeline) {
+        FaultOutcomes outcomes) {
     private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(10);
     private static final int WARM_UP_WRITES = 10;
 
@@ -65,7 +65,7 @@ record Phases(
                 conditions);
 
         try (StopMonitor monitor = monitor(context.system(), workloads.first().clients())) {
-            timeline.wereLate(nemesis.follow(scenario, run.origin().seed(), events));
+            outcomes.wereLate(nemesis.follow(scenario, run.origin().seed(), events));
         }
         injector.healAll();
         state.enter("quiet");

@@ -20,7 +20,7 @@ import dev.minos.scenario.internal.record.Reached;
 import dev.minos.scenario.internal.record.Saturation;
 import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.scenario.internal.verdict.ClusterFacts;
-import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.scenario.internal.verdict.FaultOutcomes;
 import dev.minos.scenario.internal.verdict.FinalResults;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.MachineLoad;
@@ -53,7 +53,7 @@ public final class RunExecution {
     private final Supervisor supervisor;
     private final RunState state;
     private final NodeFailures failures;
-    private final FaultTimeline timeline;
+    private final FaultOutcomes outcomes;
     /** What counts while a run without end goes on; null in others, whose history is counted afterwards. */
     private final @Nullable RunningTally tally;
 
@@ -90,7 +90,7 @@ public final class RunExecution {
                 () -> state.ending() || !system.crashes().isEmpty());
         workloads.first().reportTo(situations::completed);
         this.failures = new NodeFailures(run, system, state, processes::events);
-        this.timeline = new FaultTimeline(scenario.timing().endless());
+        this.outcomes = new FaultOutcomes(scenario.timing().endless());
         Liveness.Rule liveness = Liveness.Rule.of(scenario, system);
         this.tally = scenario.timing().endless()
                 ? new RunningTally(system.voters(), TrafficKinds.of(scenario.workload()), liveness)
@@ -105,7 +105,7 @@ public final class RunExecution {
                         MessageSource.recordingOf(system, run.directory().path(), run.clock());
                 workloads;
                 StatusSampler sampler = StatusSampler.start(
-                        system, run.directory().status(), run.clock(), () -> timeline.inForce() != null);
+                        system, run.directory().status(), run.clock(), () -> outcomes.inForce() != null);
                 LinkSampler links = LinkSampler.start(
                         system.cluster().network(),
                         system.nodes(),
@@ -117,7 +117,7 @@ public final class RunExecution {
             displays.show(new LiveRun(
                     system.nodes(),
                     system.cluster().network(),
-                    timeline,
+                    outcomes,
                     sampler::latest,
                     links::latest,
                     workloads.first().checks()::verdicts,
@@ -137,9 +137,9 @@ public final class RunExecution {
                 faults.onEntry(events::fault);
                 troubles = drive(faults, events, machine);
             }
-            processes.end(timeline);
+            processes.end(outcomes);
             ClusterFacts cluster =
-                    new RunObservations(run, system, state, conditions, processes, failures, timeline).collect();
+                    new RunObservations(run, system, state, conditions, processes, failures, outcomes).collect();
             long bytes = bytesBefore == Observed.NOT_COUNTED ? bytesBefore : linkBytes() - bytesBefore;
             List<Observed> observed = new ArrayList<>();
             for (WorkloadExecution workload : workloads.all()) {
@@ -184,7 +184,7 @@ public final class RunExecution {
     private void heal() {
         Injector injector = activeInjector;
         if (injector != null) {
-            injector.healAll(FaultTimeline.BY_HAND);
+            injector.healAll(FaultOutcomes.BY_HAND);
         }
     }
 
@@ -206,7 +206,7 @@ public final class RunExecution {
         }
         OnlineChecks checks = workloads.first().checks();
         return displays.progress(new RunDisplays.ProgressSources(
-                sampler::leader, timeline::inForce, () -> tally == null ? null : checks.progress(tally)));
+                sampler::leader, outcomes::inForce, () -> tally == null ? null : checks.progress(tally)));
     }
 
     private void follow(FaultLog faults, StatusSampler sampler) {
@@ -215,7 +215,7 @@ public final class RunExecution {
             state.tellOf(running, run.clock());
         }
         faults.onEntry(entry -> {
-            timeline.add(entry);
+            outcomes.add(entry);
             sampler.expectChange();
             if (system.isExternal() && entry.phase() == FaultLog.Phase.FAILED) {
                 // Somebody's cluster gets no further fault while its state is in doubt.
@@ -287,7 +287,7 @@ public final class RunExecution {
             }
             supervisor.deadline().limitFaults(state::isOverBudget);
             supervisor.deadline().allowFor(machine);
-            new Phases(run, state, writes, conditions, failures, timeline).follow(injector, workloads, events);
+            new Phases(run, state, writes, conditions, failures, outcomes).follow(injector, workloads, events);
             saturation = load.read();
             workloads.concurrently(WorkloadExecution::stop);
             Stream.ofNullable(failures.shortage()).forEach(troubles::add);
@@ -296,8 +296,8 @@ public final class RunExecution {
             isBroken = !injector.open().isEmpty();
         }
         if (isBroken && system.isExternal()) {
-            timeline.unshown().stream().distinct().forEach(troubles::add);
-        } else if (isBroken && timeline.unhealed().isEmpty()) {
+            outcomes.unshown().stream().distinct().forEach(troubles::add);
+        } else if (isBroken && outcomes.unhealed().isEmpty()) {
             troubles.add("a fault could be healed only after the clients had stopped, so the final checks"
                     + " were skipped");
         }

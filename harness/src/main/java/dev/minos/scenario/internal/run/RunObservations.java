@@ -1,6 +1,5 @@
 package dev.minos.scenario.internal.run;
 
-import dev.minos.fault.Fault;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Mechanism;
@@ -11,13 +10,14 @@ import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.reach.Conditions;
 import dev.minos.scenario.internal.status.LogScan;
 import dev.minos.scenario.internal.verdict.ClusterFacts;
-import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.scenario.internal.verdict.FaultOutcomes;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.system.SystemFactory;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Collects what a run has observed beside its history, after the final checks. Belongs to the thread of the run. */
 record RunObservations(
@@ -27,14 +27,14 @@ record RunObservations(
         Conditions conditions,
         RunProcesses processes,
         NodeFailures failures,
-        FaultTimeline timeline) {
+        FaultOutcomes outcomes) {
     ClusterFacts collect() throws IOException, InterruptedException {
         Scenario scenario = run.scenario();
         // The signal that ends an endless run may also end a node while it starts.
         boolean isStopped = run.policy().endsBySignal() && state.interrupted();
         List<String> lost =
                 isStopped ? List.of() : List.copyOf(processes.supervisor().lost());
-        lost.forEach(timeline::loses);
+        lost.forEach(outcomes::loses);
         List<String> missed = conditions.missed();
         Builds builds = scenario.nodeOptions().containsKey(SystemFactory.UPGRADE_OPTION)
                 ? system.cluster().builds()
@@ -48,7 +48,7 @@ record RunObservations(
         }
         return new ClusterFacts(
                 system.nodes(),
-                timeline,
+                outcomes,
                 crashes(),
                 lost,
                 missed,
@@ -61,9 +61,8 @@ record RunObservations(
     /** The timeline of an endless run has forgotten its faults. */
     private boolean hadDiskFault() {
         return (run.policy().endless()
-                        ? run.scenario().faults().stream().map(Fault::line)
-                        : timeline.spans().stream().map(FaultTimeline.Span::fault))
-                .flatMap(line -> FaultKind.find(line).stream())
+                        ? run.scenario().faults().stream().map(FaultKind::of)
+                        : outcomes.spans().stream().flatMap(fault -> Stream.ofNullable(fault.kind())))
                 .anyMatch(kind -> kind.mechanism() == Mechanism.FUSE);
     }
 

@@ -9,7 +9,7 @@ import dev.minos.scenario.internal.file.SampleFile;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.reuse.ClusterLease;
-import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.scenario.internal.verdict.FaultOutcomes;
 import dev.minos.system.LogRules;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.StoreTraits;
@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * the run, except for {@link #events}.
  */
 final class RunProcesses implements AutoCloseable {
-    private static final String FILE = "processes.jsonl";
-
     private final RunFacts run;
     private final SystemUnderTest system;
 
@@ -91,10 +89,10 @@ final class RunProcesses implements AutoCloseable {
                 event.kind(), event.nanos(), event.logBytes() - logStart(node), event.number(), event.fault());
     }
 
-    /** Stores the events that no earlier run has stored, and tells the timeline when excused nodes were down. */
-    void end(FaultTimeline timeline) throws IOException {
+    /** Stores the events that no earlier run has stored, and tells the outcomes when excused nodes were down. */
+    void end(FaultOutcomes outcomes) throws IOException {
         long origin = System.nanoTime() - run.clock().getAsLong();
-        try (SampleFile file = SampleFile.create(run.directory().path().resolve(FILE))) {
+        try (SampleFile file = SampleFile.create(run.directory().processes())) {
             for (String node : system.nodes()) {
                 List<ProcessEvent> own = supervisor.logs().takeEvents(node);
                 Map<ProcessEvent, ExitRule.Judgement> exits =
@@ -104,7 +102,7 @@ final class RunProcesses implements AutoCloseable {
                     file.write(json(node, event, origin, exit));
                     if (exit != null && exit.verdict() == ExitRule.Verdict.EXCUSED) {
                         excused.add(new Exit(node, inThisRun(node, event)));
-                        timeline.wasDown(node, event.nanos() - origin, nextStart(own, event) - origin);
+                        outcomes.wasDown(node, event.nanos() - origin, nextStart(own, event) - origin);
                     }
                 }
             }

@@ -71,7 +71,7 @@ public final class RunView {
     }
 
     public List<FaultSpan> faults() {
-        return run.timeline().spans().stream()
+        return run.outcomes().spans().stream()
                 .map(span -> new FaultSpan(
                         span.id(),
                         span.fault(),
@@ -82,7 +82,7 @@ public final class RunView {
 
     /** Faults that did not apply, had no verified effect or were healed by hand, a sentence each. */
     public List<String> troubles() {
-        return run.timeline().troubles();
+        return run.outcomes().troubles();
     }
 
     public List<LinkState> links() {

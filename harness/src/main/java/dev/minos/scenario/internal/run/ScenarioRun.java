@@ -175,10 +175,11 @@ public final class ScenarioRun {
         companions.forEach(companion -> written(() -> companion.copyClusterFiles(facts.directory())));
         List<RunResult> results = new ArrayList<>();
         for (ScenarioRun run : runs) {
-            RunVerdict verdict = run.judge(observed.get(results.size()), circumstances.get(results.size()));
+            Observed own = observed.get(results.size());
+            RunVerdict verdict = run.judge(own, circumstances.get(results.size()));
             Duration took = Duration.ofNanos(run.facts.clock().getAsLong());
-            RunResult result =
-                    new RunResult(run.facts.scenario(), run.facts.directory().path(), took, verdict);
+            RunResult result = new RunResult(
+                    run.facts.scenario(), run.facts.directory().path(), took, verdict, own.availability());
             // The keys of findings are read from this file, so every run must have them in the same form.
             written(() -> AtomicFiles.write(run.facts.directory().verdict(), masked.json(RunJson.verdict(result))));
             results.add(result);
@@ -297,7 +298,7 @@ public final class ScenarioRun {
             verdict = Verdicts.of(modes, run.record(RunRules.judge(run)));
         }
         String remark = verdict.conclusion() == Conclusion.EXPECTED
-                ? missedClients(observed)
+                ? MissedClients.warning(observed.faults(), observed.voters(), observed.history(), observed.endNanos())
                 : disks.remark(verdict.sentence());
         return Verdicts.of(verdict.modes(), verdict.recorded().with(Notes.remark(remark)));
     }
@@ -312,15 +313,5 @@ public final class ScenarioRun {
         return tally == null
                 ? Judge.all(observed.history(), facts.scenario(), engine)
                 : observed.online().asModes(facts.scenario(), tally::vacuity);
-    }
-
-    private String missedClients(Observed observed) throws IOException {
-        return observed.tally() != null
-                ? ""
-                : MissedClients.warning(
-                        facts.directory().path(),
-                        List.copyOf(observed.voters()),
-                        observed.history(),
-                        observed.endNanos());
     }
 }

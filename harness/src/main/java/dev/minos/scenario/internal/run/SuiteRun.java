@@ -13,6 +13,7 @@ import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.record.AtomicFiles;
 import dev.minos.scenario.internal.record.Reason;
 import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.reuse.ReusePolicy;
@@ -188,7 +189,11 @@ public final class SuiteRun {
     private static RunResult result(Scenario scenario, Path path, Conclusion conclusion, String sentence) {
         Cause cause = conclusion == Conclusion.FAILED ? Cause.TESTBED_FAILURE : Cause.INCONCLUSIVE;
         return new RunResult(
-                scenario, path, Duration.ZERO, new RunVerdict(conclusion, cause, sentence, List.of(), RunRecord.NONE));
+                scenario,
+                path,
+                Duration.ZERO,
+                new RunVerdict(conclusion, cause, sentence, List.of(), RunRecord.NONE),
+                Availability.NONE);
     }
 
     /** A scenario that is run by itself needs no directory inside another. */

@@ -11,6 +11,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.ClusterAge;
+import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.reuse.ClusterLease;
 import dev.minos.scenario.internal.reuse.Companion;
 import dev.minos.scenario.internal.reuse.ForwardingSystems;
@@ -117,7 +118,7 @@ public final class WarmCluster implements AutoCloseable {
             ClusterAge before = age;
             for (RunResult result : results) {
                 before.write(result.directory());
-                age = age.after(result.directory());
+                age = age.after(new RecordedRun(result.directory()));
             }
             return results;
         } finally {

@@ -230,8 +230,8 @@ final class WorkloadExecution implements AutoCloseable {
         return new Observed(
                 system.voters(),
                 context().history(),
-                facts.timeline().spans(),
-                Stream.concat(facts.timeline().attempts().stream(), conditions.excused().stream())
+                facts.outcomes().spans(),
+                Stream.concat(facts.outcomes().attempts().stream(), conditions.excused().stream())
                         .toList(),
                 facts,
                 Stream.concat(troubles.stream(), ofCluster.stream()).toList(),

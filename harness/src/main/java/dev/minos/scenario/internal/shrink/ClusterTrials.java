@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.shrink;
 
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.internal.support.Trees;
+import dev.minos.history.Outcome;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
@@ -10,6 +11,7 @@ import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.record.Reached;
 import dev.minos.scenario.internal.record.Reason;
 import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.run.ScenarioRun;
 import dev.minos.scenario.internal.run.WarmCluster;
@@ -196,7 +198,7 @@ final class ClusterTrials implements Trials, AutoCloseable {
         if (result.conclusion() == Conclusion.FAILED && !stopped) {
             throw new IOException(result.sentence());
         }
-        return FailureKind.of(result.directory()) == null ? Outcome.NO_FAILURE : Outcome.OTHER_FAILURE;
+        return FailureKind.of(new RecordedRun(result.directory())) == null ? Outcome.NO_FAILURE : Outcome.OTHER_FAILURE;
     }
 
     private void say(String what, Candidate candidate, Trial trial) {

@@ -6,11 +6,11 @@ import dev.minos.fault.PowerFault;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Trigger;
 import dev.minos.fault.internal.support.FileStep;
-import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.record.RunFiles;
 import dev.minos.scenario.internal.result.DiskFaults;
-import dev.minos.scenario.internal.result.FaultWindow;
-import dev.minos.scenario.internal.result.RunEvents;
-import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.RunEvents;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param calls the distinct calls before the first fault and after each, with the milliseconds until they came
  */
 public record CrashRecord(
-        List<Seen> seen, List<FaultWindow> faults, List<FaultWindow> attempts, List<Map<String, Long>> calls) {
+        List<Seen> seen, List<FaultSpan> faults, List<FaultSpan> attempts, List<Map<String, Long>> calls) {
 
     public static final CrashRecord NONE = new CrashRecord(List.of(), List.of(), List.of(), List.of());
 
@@ -41,28 +41,29 @@ public record CrashRecord(
      * @param cause the fault that it first followed; null if it also came long after any fault
      */
     public record Seen(
-            FileStep step, long count, int bursts, @Nullable FaultWindow cause) {}
+            FileStep step, long count, int bursts, @Nullable FaultSpan cause) {}
 
     /** Absent files read as empty. */
-    public static CrashRecord read(Path run) throws IOException {
-        List<FaultWindow> all = FaultWindow.read(new RunDirectory(run).faults(), Long.MAX_VALUE).stream()
-                .sorted(Comparator.comparingLong(FaultWindow::fromNanos))
+    public static CrashRecord read(RecordedRun recorded) throws IOException {
+        Path run = recorded.files().path();
+        List<FaultSpan> all = recorded.faults().stream()
+                .sorted(Comparator.comparingLong(FaultSpan::fromNanos))
                 .toList();
         // An operation whose node crashes is never confirmed, but has taken steps until then.
-        List<FaultWindow> begun = all.stream()
+        List<FaultSpan> begun = all.stream()
                 .filter(fault -> fault.tookEffect() || !fault.nodes().isEmpty())
                 .toList();
         // A fault counts as healed once the process runs, which is before it has recovered.
-        List<RunEvents.Event> restarts = RunEvents.read(run).events().stream()
+        List<RunEvents.Event> restarts = recorded.timeline().events().events().stream()
                 .filter(event -> event.kind().equals(Trigger.Event.RESTART.text()))
                 .toList();
         List<Seen> seen = new ArrayList<>();
         RunFiles.forEachField(RunFiles.object(run.resolve(RunEvents.STEPS)), (step, facts) -> {
-            List<Optional<FaultWindow>> causes = new ArrayList<>();
+            List<Optional<FaultSpan>> causes = new ArrayList<>();
             for (JsonNode time : facts.path("times").isEmpty() ? List.of(facts.path("first")) : facts.path("times")) {
                 causes.add(cause(time.asLong(), begun, restarts));
             }
-            FaultWindow cause = causes.contains(Optional.<FaultWindow>empty())
+            FaultSpan cause = causes.contains(Optional.<FaultSpan>empty())
                     ? null
                     : causes.get(0).orElseThrow();
             seen.add(new Seen(FileStep.parse(step), facts.path("count").asLong(), causes.size(), cause));
@@ -74,10 +75,10 @@ public record CrashRecord(
             calls.add(own);
         }
         return new CrashRecord(
-                seen, begun.stream().filter(FaultWindow::tookEffect).toList(), all, calls);
+                seen, begun.stream().filter(FaultSpan::tookEffect).toList(), all, calls);
     }
 
-    private static Optional<FaultWindow> cause(long nanos, List<FaultWindow> faults, List<RunEvents.Event> restarts) {
+    private static Optional<FaultSpan> cause(long nanos, List<FaultSpan> faults, List<RunEvents.Event> restarts) {
         boolean isInRestart = restarts.stream()
                 .anyMatch(event -> event.fromNanos() < nanos && nanos - AFTERMATH_NANOS < event.toNanos());
         return faults.stream()
@@ -87,9 +88,9 @@ public record CrashRecord(
     }
 
     /** Returns the first fault that waited for the {@code file} trigger with this argument, whether or not it struck. */
-    public Optional<FaultWindow> awaiting(String argument) {
+    public Optional<FaultSpan> awaiting(String argument) {
         return attempts.stream()
-                .filter(fault -> String.valueOf(fault.trigger()).startsWith("file " + argument + " within "))
+                .filter(fault -> String.valueOf(fault.log().trigger()).startsWith("file " + argument + " within "))
                 .findFirst();
     }
 
@@ -102,7 +103,7 @@ public record CrashRecord(
     }
 
     public boolean usedStrictDisk() {
-        return faults.stream().map(FaultWindow::fault).anyMatch(CrashRecord::isStrict);
+        return faults.stream().map(FaultSpan::fault).anyMatch(CrashRecord::isStrict);
     }
 
     /** Returns whether a line is a power failure on a strict disk. */
@@ -114,14 +115,14 @@ public record CrashRecord(
     /** Each as {@code FAULT at STEP}, without the fault's target. */
     public List<String> struck() {
         return faults.stream()
-                .filter(fault -> steps().contains(fault.evidence().getOrDefault(FileStep.EVIDENCE, "")))
+                .filter(fault -> steps().contains(fault.log().evidence().getOrDefault(FileStep.EVIDENCE, "")))
                 .map(fault -> FaultKind.verbOf(fault.fault()) + (isStrict(fault.fault()) ? " strict" : "") + " at "
-                        + fault.evidence().get(FileStep.EVIDENCE))
+                        + fault.log().evidence().get(FileStep.EVIDENCE))
                 .toList();
     }
 
     /** The line of a fault and, if it struck at a step, the moment and what the disks did. */
-    static String text(FaultWindow fault) {
-        return fault.fault() + (fault.evidence().containsKey(FileStep.EVIDENCE) ? DiskFaults.details(fault) : "");
+    static String text(FaultSpan fault) {
+        return fault.fault() + (fault.log().evidence().containsKey(FileStep.EVIDENCE) ? DiskFaults.details(fault) : "");
     }
 }

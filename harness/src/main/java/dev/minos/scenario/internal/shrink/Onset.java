@@ -2,18 +2,17 @@ package dev.minos.scenario.internal.shrink;
 
 import dev.minos.checker.Anomaly;
 import dev.minos.fault.AdminFault;
+import dev.minos.fault.FaultLog;
 import dev.minos.fault.Plan;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.failure.FailureKind;
-import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.AnomalyText;
-import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RecordedRun;
-import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +29,7 @@ import java.util.Locale;
  *     the faults that lost it
  * @param harmNanos until when the faults may have caused the failure
  */
-record Onset(long nanos, long writeNanos, long harmNanos, List<FaultWindow> faults) {
+record Onset(long nanos, long writeNanos, long harmNanos, List<FaultSpan> faults) {
     static final long NEVER = Long.MAX_VALUE;
 
     /** The violation may come later the next time. */
@@ -39,8 +38,7 @@ record Onset(long nanos, long writeNanos, long harmNanos, List<FaultWindow> faul
     private static final long NEAR_NANOS = 1_000_000_000;
     private static final int MOST_SHOWN = 10;
 
-    static Onset of(RunDirectory run, FailureKind kind) throws IOException {
-        RecordedRun recorded = new RecordedRun(run.path());
+    static Onset of(RecordedRun recorded, FailureKind kind) throws IOException {
         RunVerdict verdict = recorded.verdict();
         History history =
                 kind.isWrongData() ? recorded.history() : History.builder().build();
@@ -68,8 +66,8 @@ record Onset(long nanos, long writeNanos, long harmNanos, List<FaultWindow> faul
             }
         }
         // A read may miss a write long before the store drops it.
-        long harmNanos = isLoss ? Math.max(nanos, RunInfo.read(run.path()).endedNanos()) : nanos;
-        return new Onset(nanos, writeNanos, harmNanos, FaultWindow.read(run.faults(), NEVER));
+        long harmNanos = isLoss ? Math.max(nanos, recorded.info().endedNanos()) : nanos;
+        return new Onset(nanos, writeNanos, harmNanos, recorded.faults());
     }
 
     private static List<Operation> inOrder(History history, List<Integer> indexes) {
@@ -87,13 +85,13 @@ record Onset(long nanos, long writeNanos, long harmNanos, List<FaultWindow> faul
      * their order. If it has a fault that fits no step, all count as begun at zero.
      */
     List<Long> starts(Plan plan) {
-        List<FaultWindow> struck = faults.stream().filter(Onset::struck).toList();
+        List<FaultSpan> struck = faults.stream().filter(Onset::struck).toList();
         // A plan that was made from the log has no step for a skipped fault.
-        List<FaultWindow> left = new ArrayList<>(plan.steps().size() > struck.size() ? faults : struck);
-        left.sort(Comparator.comparingLong(FaultWindow::fromNanos));
+        List<FaultSpan> left = new ArrayList<>(plan.steps().size() > struck.size() ? faults : struck);
+        left.sort(Comparator.comparingLong(FaultSpan::fromNanos));
         List<Long> starts = new ArrayList<>();
         for (Plan.Step step : plan.steps()) {
-            FaultWindow its =
+            FaultSpan its =
                     left.stream().filter(fault -> fits(fault, step)).findFirst().orElse(null);
             left.remove(its);
             // An operation whose node crashes is never confirmed, but may have led to that crash point.
@@ -102,19 +100,19 @@ record Onset(long nanos, long writeNanos, long harmNanos, List<FaultWindow> faul
                     && !its.nodes().isEmpty();
             starts.add(its != null && (struck(its) || wasSent) ? its.fromNanos() : NEVER);
         }
-        return left.stream().anyMatch(FaultWindow::inForce)
+        return left.stream().anyMatch(FaultSpan::wasActive)
                 ? starts.stream().map(start -> 0L).toList()
                 : starts;
     }
 
-    private static boolean struck(FaultWindow fault) {
-        return !fault.phase().equals("skipped");
+    private static boolean struck(FaultSpan fault) {
+        return fault.log().phase() != FaultLog.Phase.SKIPPED;
     }
 
-    private static boolean fits(FaultWindow fault, Plan.Step step) {
+    private static boolean fits(FaultSpan fault, Plan.Step step) {
         String line = step.fault().line();
-        String trigger = fault.trigger();
-        return (line.equals(fault.intent()) || line.equals(fault.fault()))
+        String trigger = fault.log().trigger();
+        return (line.equals(fault.log().intent()) || line.equals(fault.fault()))
                 && (trigger == null
                         ? step.trigger() == null || !struck(fault)
                         : step.trigger() != null
@@ -159,7 +157,7 @@ record Onset(long nanos, long writeNanos, long harmNanos, List<FaultWindow> faul
 
     /** The faults that were active at or just before the violation, or around the write that it contradicts. */
     List<String> nearest() {
-        List<FaultWindow> before = faults.stream()
+        List<FaultSpan> before = faults.stream()
                 .filter(fault -> fault.tookEffect() && follows(fault.fromNanos()))
                 .toList();
         List<String> near = before.stream()
@@ -171,7 +169,7 @@ record Onset(long nanos, long writeNanos, long harmNanos, List<FaultWindow> faul
         return shown.subList(Math.max(0, shown.size() - MOST_SHOWN), shown.size());
     }
 
-    private static String text(FaultWindow fault) {
+    private static String text(FaultSpan fault) {
         return String.format(Locale.ROOT, "at %.1f s: %s", fault.fromNanos() / 1e9, CrashRecord.text(fault));
     }
 }

@@ -48,7 +48,7 @@ record Originals(
     private static final Duration RECOVERY = Duration.ofSeconds(2);
 
     /** @param mayDelay whether the user has allowed delays as faults */
-    static Originals of(RunDirectory run, FailureKind kind, boolean hasLeader, boolean mayDelay) throws IOException {
+    static Originals of(RecordedRun run, FailureKind kind, boolean hasLeader, boolean mayDelay) throws IOException {
         Replay recorded = Replay.of(run);
         Roles roles = Roles.read(run, recorded.scenario().timing().warmUp());
         Onset onset = Onset.of(run, kind);
@@ -59,23 +59,23 @@ record Originals(
                         new Candidate(hasLeader ? roles.in(all.plan(), starts) : all.plan(), all.tail()), starts)
                 .keeping(position -> onset.follows(starts.get(position)));
         Candidate aimed = alone.with(byRole.plan(), alone.tail()).readable();
-        RunInfo info = RunInfo.read(run.path());
+        RunInfo info = run.info();
         Candidate plain = info.clusterSize() == 1 ? aimed.restartingAfterErrors() : aimed;
         boolean seeksLoss = kind.equals(FailureKind.LOST_WRITES)
                 && recorded.scenario().workload().kind().isOfRegisters();
-        long earlierWrites = ClusterAge.read(run.path()).writes();
+        long earlierWrites = ClusterAge.read(run.files().path()).writes();
         Forms forms = new Forms(
                 plain,
                 (int) starts.stream().filter(onset::isUpToWrite).count(),
                 Widening.sets(mayDelay && canDelay(info, plain), seeksLoss, earlierWrites > 0),
-                lastResorts(run, alone, plain));
+                lastResorts(run.files(), alone, plain));
         Duration took = Duration.ofNanos(info.endedNanos() - roles.phaseNanos());
         Candidate untried = earlierWrites > 0 && plain.rounds() == 1 ? inUntriedRounds(plain, took) : plain;
         Duration checks = Duration.ofMillis(info.millis()).minusNanos(info.endedNanos());
         Duration stepTime = Duration.ofNanos(Math.min(onset.nanos(), info.endedNanos()) - roles.phaseNanos())
                 .dividedBy(Math.max(1, plain.size()));
         return new Originals(
-                stoppingAsRecorded(recorded.scenario(), run, info),
+                stoppingAsRecorded(recorded.scenario(), run),
                 recorded.seed(),
                 forms,
                 untried,
@@ -111,10 +111,9 @@ record Originals(
     }
 
     /** A stop at the first violation would skip the later faults and final reads that a complete run failed in. */
-    private static Scenario stoppingAsRecorded(Scenario replay, RunDirectory run, RunInfo info) throws IOException {
-        OnlineResult.Stop stop =
-                new RecordedRun(run.path()).verdict().recorded().online().stop();
-        return stop != null && stop.nanos() <= info.endedNanos()
+    private static Scenario stoppingAsRecorded(Scenario replay, RecordedRun run) throws IOException {
+        OnlineResult.Stop stop = run.verdict().recorded().online().stop();
+        return stop != null && stop.nanos() <= run.info().endedNanos()
                 ? replay
                 : ScenarioBuilder.of(replay, draft -> draft.stopAt = Set.of());
     }

@@ -4,10 +4,8 @@ import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.result.RecordedRun;
-import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
@@ -94,11 +92,11 @@ public record Rate(int failed, int otherwise, int replays) {
     }
 
     /** Returns the rate of one recorded replay. It has failed again only if it shows the symptom that it names. */
-    public static Rate of(Path run) throws IOException {
-        if (!new RecordedRun(run).verdict().isStoreFailure()) {
+    public static Rate of(RecordedRun run) throws IOException {
+        if (!run.verdict().isStoreFailure()) {
             return NONE.and(Trials.Outcome.NO_FAILURE);
         }
-        boolean isSame = FailureKind.isShownBy(RunInfo.read(run).symptom(), run);
+        boolean isSame = FailureKind.isShownBy(run.info().symptom(), run);
         return NONE.and(isSame ? Trials.Outcome.SAME_FAILURE : Trials.Outcome.OTHER_FAILURE);
     }
 

@@ -56,12 +56,13 @@ public record Replay(
         return Files.exists(directory.resolve("scenario.yaml")) && Files.exists(directory.resolve("faults.jsonl"));
     }
 
-    public static Replay of(RunDirectory run) throws IOException {
-        Scenario written = withFailoverOfSteps(ScenarioFile.readRecorded(run.scenario()), run);
-        RunInfo facts = RunInfo.read(run.path());
+    public static Replay of(RecordedRun recorded) throws IOException {
+        RunDirectory run = recorded.files();
+        Scenario written = withFailoverOfSteps(ScenarioFile.readRecorded(run.scenario()), recorded.stored());
+        RunInfo facts = recorded.info();
         Scenario scenario = ScenarioBuilder.of(written, draft -> draft.load = facts.load(draft.load));
         Duration begun = Duration.ofNanos(facts.begunNanos());
-        RunVerdict verdict = new RecordedRun(run.path()).verdict();
+        RunVerdict verdict = recorded.verdict();
         OnlineResult.Stop stop = verdict.recorded().online().stop();
         long stoppedNanos = stop == null ? Long.MAX_VALUE : stop.nanos();
         // The log counts from the start of the run, a plan from the end of the warm-up.
@@ -85,9 +86,9 @@ public record Replay(
     }
 
     /** A plan has no conditions. The failover for which steps were held becomes one of the whole replay. */
-    private static Scenario withFailoverOfSteps(Scenario scenario, RunDirectory run) throws IOException {
+    private static Scenario withFailoverOfSteps(Scenario scenario, RunVerdict stored) {
         Condition failover = new Condition(Condition.Kind.FAILOVER, 1);
-        RunVerdict stored = new RecordedRun(run.path()).stored();
+
         boolean wasSpared = stored.conclusion() == Conclusion.EXPECTED
                 && stored.recorded().conditions().reached().counts().getOrDefault(failover.text(), 0L) == 0;
         return !scenario.asksFor(failover.kind()) || wasSpared
@@ -176,7 +177,7 @@ public record Replay(
 
     private boolean hasSymptom(RunResult result) {
         try {
-            return FailureKind.isShownBy(scenario.symptom(), result.directory());
+            return FailureKind.isShownBy(scenario.symptom(), new RecordedRun(result.directory()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,7 +3,7 @@ package dev.minos.scenario.internal.shrink;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.failure.FailureKind;
-import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.run.ScenarioRun;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -82,7 +82,7 @@ public final class Reproducer {
      */
     public static Reproducer of(Path run, FailureKind kind, boolean mayDelay, Workplace place) throws IOException {
         boolean hasLeader = place.setup().systems().reportsLeader();
-        return new Reproducer(Originals.of(new RunDirectory(run), kind, hasLeader, mayDelay), Sought.of(kind), place);
+        return new Reproducer(Originals.of(new RecordedRun(run), kind, hasLeader, mayDelay), Sought.of(kind), place);
     }
 
     /** The run up to its violation, not yet replayed. */

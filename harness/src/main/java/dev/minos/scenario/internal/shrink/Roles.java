@@ -1,16 +1,14 @@
 package dev.minos.scenario.internal.shrink;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.language.Alias;
-import dev.minos.scenario.internal.record.RunDirectory;
-import dev.minos.scenario.internal.result.RunFiles;
-import dev.minos.scenario.internal.result.RunInfo;
+import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.timeline.StatusSample;
+import dev.minos.scenario.internal.timeline.Timeline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,17 +20,15 @@ import java.util.regex.Pattern;
 /**
  * Replaces the names of nodes by the roles that they had in a run, since the next cluster may elect another leader.
  *
- * @param samples the lines of {@code status.jsonl}
  * @param phaseNanos when the fault phase began
  */
-record Roles(List<String> nodes, List<JsonNode> samples, long phaseNanos) {
+record Roles(Timeline timeline, long phaseNanos) {
     private static final Pattern WORD = Pattern.compile("[^\\s,<>|]+");
     /** Where the leader stands already, or would mean something else. */
     private static final Pattern FIXED = Pattern.compile("(?<![^\\s<>|])(leader|transfer)(?![^\\s<>|])|,");
 
-    static Roles read(RunDirectory run, Duration warmUp) throws IOException {
-        RunInfo facts = RunInfo.read(run.path());
-        return new Roles(facts.nodes(), RunFiles.lines(run.status()), facts.begunNanos() + warmUp.toNanos());
+    static Roles read(RecordedRun run, Duration warmUp) throws IOException {
+        return new Roles(run.timeline(), run.info().begunNanos() + warmUp.toNanos());
     }
 
     /**
@@ -42,13 +38,16 @@ record Roles(List<String> nodes, List<JsonNode> samples, long phaseNanos) {
      * @param starts when the steps struck, as far as that is known, since those of an adaptive plan do not say it
      */
     Plan in(Plan plan, List<Long> starts) {
-        Optional<String> first = leaderAt(phaseNanos)
-                .or(() -> samples.stream().filter(Roles::leads).map(Roles::node).findFirst());
+        Optional<String> first = timeline.leaderAt(phaseNanos)
+                .or(() -> timeline.statuses().stream()
+                        .filter(StatusSample::leads)
+                        .map(StatusSample::node)
+                        .findFirst());
         if (first.isEmpty()) {
             return plan;
         }
         Map<String, String> aliases = new HashMap<>(Map.of(first.get(), Alias.FIRST_LEADER));
-        for (String node : nodes) {
+        for (String node : timeline.nodes()) {
             aliases.putIfAbsent(node, Alias.follower(aliases.size()));
         }
         List<Plan.Step> steps = new ArrayList<>();
@@ -61,8 +60,8 @@ record Roles(List<String> nodes, List<JsonNode> samples, long phaseNanos) {
                     .limit(2)
                     .allMatch(one -> one.start() == Plan.Start.THEN && one.trigger() == null);
             Optional<String> leader = plan.isAdaptive()
-                    ? isKnown && standsAlone ? leaderAt(starts.get(position)) : Optional.empty()
-                    : leaderAt(phaseNanos + step.at().toNanos());
+                    ? isKnown && standsAlone ? timeline.leaderAt(starts.get(position)) : Optional.empty()
+                    : timeline.leaderAt(phaseNanos + step.at().toNanos());
             steps.add(step.withFault(renamed(step.fault(), aliases, leader)));
         }
         return new Plan(steps);
@@ -82,24 +81,5 @@ record Roles(List<String> nodes, List<JsonNode> samples, long phaseNanos) {
         Map<String, String> names = isOfLeader ? Map.of(named.get(0), "leader") : aliases;
         return Fault.parse(WORD.matcher(line)
                 .replaceAll(word -> Matcher.quoteReplacement(names.getOrDefault(word.group(), word.group()))));
-    }
-
-    private Optional<String> leaderAt(long nanos) {
-        Map<String, JsonNode> latest = new HashMap<>();
-        samples.stream()
-                .filter(sample -> sample.path("time").asLong() <= nanos)
-                .forEach(sample -> latest.put(node(sample), sample));
-        return latest.values().stream()
-                .filter(Roles::leads)
-                .max(Comparator.comparingLong(sample -> sample.path("term").asLong()))
-                .map(Roles::node);
-    }
-
-    private static boolean leads(JsonNode sample) {
-        return sample.path("role").asText().equals("leader");
-    }
-
-    private static String node(JsonNode sample) {
-        return sample.path("node").asText();
     }
 }

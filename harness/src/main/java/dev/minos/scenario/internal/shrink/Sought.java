@@ -5,6 +5,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.result.RecordedRun;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +37,7 @@ public record Sought(
                 mode == null ? Set.of() : Set.of(mode),
                 kind.isWrongData(),
                 kind.key(),
-                result -> kind.recursIn(FailureKind.shownBy(result.directory())));
+                result -> kind.recursIn(FailureKind.shownBy(new RecordedRun(result.directory()))));
     }
 
     /**

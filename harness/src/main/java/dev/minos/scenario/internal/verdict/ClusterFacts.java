@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record ClusterFacts(
         List<String> nodes,
-        FaultTimeline timeline,
+        FaultOutcomes outcomes,
         Crashes crashes,
         List<String> lostNodes,
         List<String> missedConditions,
@@ -40,6 +40,6 @@ public record ClusterFacts(
     static ClusterFacts none() {
         Crashes crashes = new Crashes(List.of(), List.of(), List.of(), List.of(), List.of(), true);
         return new ClusterFacts(
-                List.of(), new FaultTimeline(false), crashes, List.of(), List.of(), false, List.of(), false, false);
+                List.of(), new FaultOutcomes(false), crashes, List.of(), List.of(), false, List.of(), false, false);
     }
 }

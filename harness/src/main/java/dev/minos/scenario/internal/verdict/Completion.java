@@ -3,7 +3,7 @@ package dev.minos.scenario.internal.verdict;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.system.Reply;
+import dev.minos.scenario.internal.timeline.Served;
 import dev.minos.system.internal.spi.Sends;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,13 +36,19 @@ record Completion(
             String kind = TrafficKinds.of(history, i);
             if (kind != null && history.invokedNanos(i) < endNanos) {
                 Outcome outcome = history.outcome(i);
-                boolean isServed =
-                        outcome == Outcome.OK || history.refused(i) || Reply.MISMATCH.equals(history.error(i));
+
                 long completed = history.ended(i) == History.NEVER ? NEVER : history.completedNanos(i);
                 boolean isWrite = TrafficKinds.isWrite(workload, history, i);
                 boolean isWithheld = Sends.isWithheld(outcome, history.error(i));
                 all.add(new Completion(
-                        kind, isWrite, outcome, isServed, isWithheld, history.invokedNanos(i), completed, i));
+                        kind,
+                        isWrite,
+                        outcome,
+                        Served.is(history, i),
+                        isWithheld,
+                        history.invokedNanos(i),
+                        completed,
+                        i));
             }
         }
         all.sort(Comparator.comparingLong(Completion::position));

@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.verdict;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.internal.promise.FencingPromise;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,11 +47,11 @@ final class HeldLocks {
      */
     record Refusal(long nanos, long takenNanos, long firstNanos) {
         /** A fault may cause an election, and a new leader renews the sessions that have not expired. */
-        boolean isWithin(Duration lease, List<FaultTimeline.Span> faults) {
+        boolean isWithin(Duration lease, List<FaultSpan> faults) {
             // Acquires that keep timing out must not excuse a store that cannot write.
             long renewed = Math.min(takenNanos, firstNanos + lease.toNanos());
-            for (FaultTimeline.Span fault : faults.stream()
-                    .sorted(Comparator.comparingLong(FaultTimeline.Span::fromNanos))
+            for (FaultSpan fault : faults.stream()
+                    .sorted(Comparator.comparingLong(FaultSpan::fromNanos))
                     .toList()) {
                 if (fault.fromNanos() - renewed <= lease.toNanos()) {
                     renewed = Math.max(renewed, fault.toNanos());

@@ -9,6 +9,8 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.record.Clause;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.Interval;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.Promises;
@@ -104,7 +106,7 @@ public final class Liveness {
 
     /** The stalls of a run that kept its history. */
     public static Notes of(Observed observed, Workload workload, Rule rule, List<KeyOutage> outages) {
-        List<FaultTimeline.Span> faults = new ArrayList<>(observed.faults());
+        List<FaultSpan> faults = new ArrayList<>(observed.faults());
         faults.addAll(observed.attempts());
         Liveness liveness = new Liveness(observed.voters(), rule);
         List<LivenessViolation> stalls = liveness.stalls(
@@ -138,7 +140,7 @@ public final class Liveness {
                         nanos / 1e9));
     }
 
-    private Stream<LivenessViolation> stallOfKeys(List<KeyOutage> outages, MajorityHealth.Stretch owed) {
+    private Stream<LivenessViolation> stallOfKeys(List<KeyOutage> outages, Interval owed) {
         Map<String, LongSummaryStatistics> proofs = new TreeMap<>();
         for (KeyOutage outage : outages) {
             LongSummaryStatistics proof = outage.proof(owed.fromNanos(), owed.toNanos());
@@ -168,7 +170,7 @@ public final class Liveness {
     }
 
     List<LivenessViolation> stalls(
-            History history, WorkloadKind workload, List<FaultTimeline.Span> faults, long begunNanos, long endNanos) {
+            History history, WorkloadKind workload, List<FaultSpan> faults, long begunNanos, long endNanos) {
         begin(begunNanos);
         for (Completion operation : Completion.of(history, workload, endNanos)) {
             if (operation.position() < endNanos) {
@@ -241,7 +243,7 @@ public final class Liveness {
      *
      * @param knownFromNanos from when on {@code faults} is complete; earlier time is not judged
      */
-    List<LivenessViolation> takeEnded(List<FaultTimeline.Span> faults, long knownFromNanos) {
+    List<LivenessViolation> takeEnded(List<FaultSpan> faults, long knownFromNanos) {
         List<LivenessViolation> stalls = gaps.stream()
                 .flatMap(gap -> stallsIn(gap, faults, knownFromNanos))
                 .toList();
@@ -250,14 +252,14 @@ public final class Liveness {
     }
 
     /** The stalls since the last success of each kind. */
-    List<LivenessViolation> ongoing(List<FaultTimeline.Span> faults, long knownFromNanos, long nowNanos) {
+    List<LivenessViolation> ongoing(List<FaultSpan> faults, long knownFromNanos, long nowNanos) {
         return servedNanos.entrySet().stream()
                 .flatMap(last -> stallsIn(gap(last.getKey(), last.getValue(), nowNanos), faults, knownFromNanos))
                 .toList();
     }
 
     /** If only held locks excuse the time since the last write, the run has not shown that they ever expire. */
-    Notes undecided(List<FaultTimeline.Span> faults, long knownFromNanos, long nowNanos) {
+    Notes undecided(List<FaultSpan> faults, long knownFromNanos, long nowNanos) {
         long from = Math.max(servedNanos.getOrDefault(Workload.WRITE, nowNanos), knownFromNanos);
         Gap gap = gap(Workload.WRITE, from, nowNanos);
         if (gap.refusals().isEmpty()
@@ -272,7 +274,7 @@ public final class Liveness {
         return Notes.of(Effect.UNTESTED.of(Clause.Kind.STALL.saying(sentence)));
     }
 
-    private Stream<LivenessViolation> stallsIn(Gap gap, List<FaultTimeline.Span> faults, long knownFromNanos) {
+    private Stream<LivenessViolation> stallsIn(Gap gap, List<FaultSpan> faults, long knownFromNanos) {
         long from = Math.max(gap.fromNanos(), knownFromNanos);
         if (gap.toNanos() - from <= rule.bound().toNanos()) {
             return Stream.empty();
@@ -292,12 +294,12 @@ public final class Liveness {
     }
 
     /** @param lease how long the refusals of a lock that was taken count as service */
-    private List<LivenessViolation> stallsIn(Gap gap, List<FaultTimeline.Span> faults, long fromNanos, Duration lease) {
+    private List<LivenessViolation> stallsIn(Gap gap, List<FaultSpan> faults, long fromNanos, Duration lease) {
         long from = fromNanos;
         String what = gap.kind().equals(Workload.WRITE)
                 ? "no write was acknowledged"
                 : "no " + gap.kind() + " read succeeded";
-        List<MajorityHealth.Stretch> unserved = new ArrayList<>();
+        List<Interval> unserved = new ArrayList<>();
         for (HeldLocks.Refusal refusal : gap.refusals()) {
             if (refusal.nanos() > from && refusal.isWithin(lease, faults)) {
                 owed(faults, from, refusal.nanos()).forEach(unserved::add);
@@ -315,30 +317,20 @@ public final class Liveness {
     }
 
     /** The times beyond the bound in which the store owed service throughout. */
-    private Stream<MajorityHealth.Stretch> owed(List<FaultTimeline.Span> faults, long fromNanos, long toNanos) {
-        List<FaultTimeline.Span> known =
-                faults.stream().map(this::withSicknessAsPause).toList();
+    private Stream<Interval> owed(List<FaultSpan> faults, long fromNanos, long toNanos) {
+        List<FaultSpan> known = faults.stream().map(this::withSicknessAsPause).toList();
         return MajorityHealth.stretches(nodes, rule.promises().quorum(nodes.size()), known, fromNanos, toNanos).stream()
-                .filter(healthy ->
-                        healthy.toNanos() - healthy.fromNanos() > rule.bound().toNanos());
+                .filter(healthy -> healthy.nanos() > rule.bound().toNanos());
     }
 
     /** Only for this rule: elsewhere a majority must serve within an election, and detecting a hung disk takes longer. */
-    private FaultTimeline.Span withSicknessAsPause(FaultTimeline.Span fault) {
-        FaultKind kind =
-                fault.impact() == Impact.OTHER ? FaultKind.find(fault.fault()).orElse(null) : null;
+    private FaultSpan withSicknessAsPause(FaultSpan fault) {
+        FaultKind kind = fault.impact() == Impact.OTHER ? fault.kind() : null;
         boolean isOnLog =
                 (kind == FaultKind.BLOCK || kind == FaultKind.DELAY) && Targets.isLogSync(Fault.parse(fault.fault()));
         boolean isSlow = isOnLog || kind == FaultKind.SLOW_FSYNC || kind == FaultKind.CPU;
         return (isOnLog && kind == FaultKind.BLOCK) || (isSlow && rule.outlastsSlowNodes())
-                ? new FaultTimeline.Span(
-                        fault.id(),
-                        fault.fault(),
-                        Impact.PAUSES,
-                        fault.fromNanos(),
-                        fault.toNanos(),
-                        List.of(),
-                        fault.nodes())
+                ? fault.actingAs(Impact.PAUSES)
                 : fault;
     }
 

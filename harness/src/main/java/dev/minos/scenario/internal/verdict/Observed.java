@@ -2,6 +2,9 @@ package dev.minos.scenario.internal.verdict;
 
 import dev.minos.history.History;
 import dev.minos.scenario.OnlineResult;
+import dev.minos.scenario.internal.result.Availability;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.Interval;
 import dev.minos.system.internal.spi.UnexplainedResponses;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 public record Observed(
         List<String> voters,
         History history,
-        List<FaultTimeline.Span> faults,
-        List<FaultTimeline.Span> attempts,
+        List<FaultSpan> faults,
+        List<FaultSpan> attempts,
         ClusterFacts cluster,
         List<String> troubles,
         boolean isEndedByAnother,
@@ -59,5 +62,12 @@ public record Observed(
                 tally,
                 FinalResults.NONE,
                 List.of());
+    }
+
+    public Availability availability() {
+        return tally != null
+                ? Availability.NONE
+                : Availability.of(
+                        history, cluster.nodes(), cluster.outcomes().all(), new Interval(begunNanos, endNanos));
     }
 }

@@ -5,6 +5,7 @@ import dev.minos.fault.Injector;
 import dev.minos.history.History;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.spi.Sends;
 import java.time.Duration;
@@ -35,9 +36,9 @@ public final class RunningTally {
     private final Liveness liveness;
     private final Liveness.Rule rule;
     /** The latest faults and attempts at faults, by id. */
-    private final Map<Integer, FaultTimeline.Span> spans = new LinkedHashMap<>();
+    private final Map<Integer, FaultSpan> spans = new LinkedHashMap<>();
     /** The faults that {@link #traffic} still counts. */
-    private final Map<Integer, FaultTimeline.Span> watched = new LinkedHashMap<>();
+    private final Map<Integer, FaultSpan> watched = new LinkedHashMap<>();
 
     private final Deque<Window> retired = new ArrayDeque<>();
     /** The read modes that have returned a value. */
@@ -82,9 +83,9 @@ public final class RunningTally {
 
     /** The next entry of the log of faults. */
     public synchronized void fault(FaultLog.Entry entry) {
-        FaultTimeline.Span known = spans.get(entry.id());
+        FaultSpan known = spans.get(entry.id());
         if (entry.phase() == FaultLog.Phase.INSTALLED) {
-            FaultTimeline.Span span = FaultTimeline.Span.of(entry);
+            FaultSpan span = FaultSpan.of(entry).asDisruption();
             faults++;
             spans.put(span.id(), span);
             watched.put(span.id(), span);
@@ -94,7 +95,7 @@ public final class RunningTally {
             watched.replace(known.id(), known.until(entry.nanos()));
             traffic.healed(known.id(), entry.nanos());
         } else if (entry.begunNanos() < entry.nanos()) {
-            spans.put(entry.id(), FaultTimeline.Span.attempt(entry));
+            spans.put(entry.id(), FaultSpan.of(entry).asDisruption());
         }
         retire(entry.nanos());
     }
@@ -132,7 +133,7 @@ public final class RunningTally {
     }
 
     private void retire(long nowNanos) {
-        for (FaultTimeline.Span span : List.copyOf(watched.values())) {
+        for (FaultSpan span : List.copyOf(watched.values())) {
             if (span.toNanos() < nowNanos - WATCH_NANOS) {
                 Window window = traffic.window(span.id(), spans(), latestNanos);
                 slowestRecoveryNanos =
@@ -146,7 +147,7 @@ public final class RunningTally {
         while (!retired.isEmpty() && retired.size() + watched.size() > MOST_WINDOWS) {
             retired.remove();
         }
-        for (FaultTimeline.Span span : spans()) {
+        for (FaultSpan span : spans()) {
             if (spans.size() > MOST_WINDOWS && span.toNanos() < nowNanos - WATCH_NANOS) {
                 knownFromNanos = Math.max(knownFromNanos, span.toNanos() + MajorityHealth.STARTING_NANOS);
                 spans.remove(span.id());
@@ -154,13 +155,13 @@ public final class RunningTally {
         }
     }
 
-    private List<FaultTimeline.Span> spans() {
+    private List<FaultSpan> spans() {
         return List.copyOf(spans.values());
     }
 
     /** The windows of the faults that are healed and still watched. */
     private List<Window> recent() {
-        List<FaultTimeline.Span> all = spans();
+        List<FaultSpan> all = spans();
         return watched.values().stream()
                 .filter(span -> span.toNanos() != Long.MAX_VALUE)
                 .map(span -> traffic.window(span.id(), all, latestNanos))

@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.verdict;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,7 +56,7 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
      * Why faults of links have shown nothing, or null: a write that is acknowledged must have gone to other nodes, and so must its
      * bytes.
      */
-    public @Nullable String detour(List<FaultTimeline.Span> faults, long linkBytes) {
+    public @Nullable String detour(List<FaultSpan> faults, long linkBytes) {
         Window.Counts counts = whole.get(Workload.WRITE);
         long writes = counts == null ? 0 : counts.oks();
         boolean isCut = faults.stream().anyMatch(fault -> !fault.links().isEmpty());

@@ -5,6 +5,7 @@ import dev.minos.history.Outcome;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.record.Recovery;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,7 +24,7 @@ public final class TrafficCount {
     private final TrafficKinds kinds;
     private final long endNanos;
     private final Map<String, Window.Counts> whole;
-    private final Map<Integer, FaultWindow> windows = new LinkedHashMap<>();
+    private final Map<Integer, Counter> windows = new LinkedHashMap<>();
     /** By kind, before the first fault: how many operations were served, and how many completed. */
     private final Map<String, long[]> baseline = new HashMap<>();
 
@@ -43,11 +44,11 @@ public final class TrafficCount {
      * @param endNanos when clients stopped; what came later are the final reads
      */
     public static Traffic of(
-            History history, List<String> nodes, List<FaultTimeline.Span> faults, Workload workload, long endNanos) {
+            History history, List<String> nodes, List<FaultSpan> faults, Workload workload, long endNanos) {
         record Event(long nanos, Runnable count) {}
         TrafficCount count = new TrafficCount(nodes, TrafficKinds.of(workload), endNanos);
         List<Event> events = new ArrayList<>();
-        for (FaultTimeline.Span fault : faults) {
+        for (FaultSpan fault : faults) {
             events.add(new Event(fault.fromNanos(), () -> count.began(fault, fault.fromNanos())));
             events.add(new Event(fault.toNanos(), () -> count.healed(fault.id(), fault.toNanos())));
         }
@@ -63,19 +64,19 @@ public final class TrafficCount {
                         .toList());
     }
 
-    void began(FaultTimeline.Span fault, long nowNanos) {
+    void began(FaultSpan fault, long nowNanos) {
         hasSeenFault = true;
         windows.values().forEach(window -> window.followed(nowNanos));
-        windows.put(fault.id(), new FaultWindow(fault));
+        windows.put(fault.id(), new Counter(fault));
     }
 
     void healed(int id, long nanos) {
-        FaultWindow window = windows.get(id);
+        Counter window = windows.get(id);
         if (window == null || nanos >= endNanos) {
             return;
         }
         window.toNanos = nanos;
-        if (windows.values().stream().anyMatch(FaultWindow::isActive)) {
+        if (windows.values().stream().anyMatch(Counter::isActive)) {
             window.followed(nanos);
             return;
         }
@@ -98,7 +99,7 @@ public final class TrafficCount {
             before[1]++;
         }
         boolean acknowledges = operation.isOk() && operation.isWrite();
-        for (FaultWindow window : windows.values()) {
+        for (Counter window : windows.values()) {
             window.completed(operation, acknowledges);
         }
         if (acknowledges) {
@@ -115,8 +116,8 @@ public final class TrafficCount {
      *
      * @param faults all faults that may overlap it
      */
-    Window window(int id, List<FaultTimeline.Span> faults, long nowNanos) {
-        FaultWindow window = Objects.requireNonNull(windows.get(id));
+    Window window(int id, List<FaultSpan> faults, long nowNanos) {
+        Counter window = Objects.requireNonNull(windows.get(id));
         Map<String, Long> recovered = new TreeMap<>();
         window.services.forEach((kind, service) -> recovered.put(kind, service.recoveryNanos(nowNanos)));
         recovered.values().removeIf(nanos -> nanos == SustainedService.NOT_YET);
@@ -139,8 +140,8 @@ public final class TrafficCount {
     }
 
     /** What has been counted for one fault. */
-    private final class FaultWindow {
-        private final FaultTimeline.Span fault;
+    private final class Counter {
+        private final FaultSpan fault;
         private final Map<String, Window.Counts> counts = noCounts();
         private final Map<String, SustainedService> services = new HashMap<>();
         private long toNanos = endNanos;
@@ -149,7 +150,7 @@ public final class TrafficCount {
         /** When another fault took over. Until then an outage is this one's: a restarted node may do its harm late. */
         private long followedNanos = Long.MAX_VALUE;
 
-        FaultWindow(FaultTimeline.Span fault) {
+        Counter(FaultSpan fault) {
             this.fault = fault;
         }
 

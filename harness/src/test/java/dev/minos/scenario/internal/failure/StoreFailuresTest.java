@@ -8,6 +8,7 @@ import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.result.EarlierReleases;
 import dev.minos.scenario.internal.result.Limits;
 import dev.minos.scenario.internal.result.NotesJson;
+import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.scenario.internal.verdict.Notes;
@@ -157,7 +158,9 @@ final class StoreFailuresTest {
                 .putArray("trace")
                 .add("at load");
         assertEquals("crashed/nil", storedKey(run, observations));
-        assertEquals(List.of("at load"), FailureKind.findings(run).get(0).trace());
+        assertEquals(
+                List.of("at load"),
+                FailureKind.findings(new RecordedRun(run)).get(0).trace());
     }
 
     private static String storedKey(Path run, ObjectNode observations) throws IOException {
@@ -165,6 +168,6 @@ final class StoreFailuresTest {
         Files.writeString(
                 run.resolve("verdict.json"),
                 "{\"outcome\": \"violated\", \"cause\": \"system-failure\", \"observations\": " + observations + "}");
-        return FailureKind.findings(run).get(0).key();
+        return FailureKind.findings(new RecordedRun(run)).get(0).key();
     }
 }

@@ -39,7 +39,7 @@ final class AvailabilityProperties {
         List<Fault> faults = faults(random, files);
         Availability availability;
         try {
-            availability = Availability.read(files.write(directory));
+            availability = new RecordedRun(files.write(directory)).availability();
         } finally {
             RunFilesFixture.delete(directory);
         }

@@ -1,8 +1,6 @@
 package dev.minos.scenario.internal.result;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotSame;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,11 +8,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
-import dev.minos.scenario.RunResult;
-import dev.minos.scenario.Scenario;
-import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.result.Availability.Scope;
-import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +53,7 @@ final class AvailabilityTest {
     }
 
     private static List<String> row(Path run, String mode) throws IOException {
-        Availability availability = Availability.read(run);
+        Availability availability = new RecordedRun(run).availability();
         return Stream.of(Scope.values())
                 .map(scope -> availability.share(mode, scope).text(scope))
                 .toList();
@@ -97,8 +91,7 @@ final class AvailabilityTest {
 
     @Test
     void aFaultAwayFromAllClientsIsNamed() throws IOException {
-        History responses = History.builder().build();
-        List<String> nodes = List.of("n0", "n1", "n2");
+
         List<String> links = List.of("n2>n0", "n0>n2", "n2>n1", "n1>n2");
 
         for (String fault : List.of("isolate n2", "slow n2 50ms")) {
@@ -106,12 +99,11 @@ final class AvailabilityTest {
             files.invoke(0, 0, "write", "n0");
             files.invoke(11 * MS, 1, "final", "n2");
             files.fault(1, "installed", fault, MS, links);
-            String warning = MissedClients.warning(files.write(directory), nodes, responses, 10 * MS);
-            assertEquals(List.of(warning), MissedClients.in("Limits met. " + warning));
+            String warning = missedClients(files.write(directory), 10 * MS);
             assertTrue(warning.startsWith("Warning: the faults affected only n2,"), warning);
         }
-        assertEquals("", MissedClients.warning(run("isolate n0", ISOLATE_N0), nodes, responses, Long.MAX_VALUE));
-        assertEquals("", MissedClients.warning(run("", List.of()), nodes, responses, Long.MAX_VALUE));
+        assertEquals("", missedClients(run("isolate n0", ISOLATE_N0), Long.MAX_VALUE));
+        assertEquals("", missedClients(run("", List.of()), Long.MAX_VALUE));
     }
 
     @Test
@@ -127,7 +119,7 @@ final class AvailabilityTest {
     void theJsonTellsNoClientFromNoSide() throws IOException {
         ObjectNode verdict = JsonNodeFactory.instance.objectNode();
 
-        Availability.read(run("isolate n0", ISOLATE_N0)).write(verdict);
+        new RecordedRun(run("isolate n0", ISOLATE_N0)).availability().write(verdict);
 
         assertEquals(
                 "{'percent':59.0,'observedMillis':10000,'wholeMillis':30000}",
@@ -144,7 +136,7 @@ final class AvailabilityTest {
 
         assertEquals(
                 new Availability.Share(4_900 * MS, 9_000 * MS, 27_000 * MS),
-                Availability.read(directory).share("hangs", Scope.OVERALL));
+                new RecordedRun(directory).availability().share("hangs", Scope.OVERALL));
     }
 
     @Test
@@ -164,33 +156,20 @@ final class AvailabilityTest {
     }
 
     @Test
-    void eachRunOfASuiteIsReadOnceWhileItsFilesStayTheSame() throws IOException {
-        RunResult first = result("first");
-        RunResult second = result("second");
-        Availability ofFirst = Availability.of(first);
+    void aRecordedRunReadsEachFileOnce() throws IOException {
+        RecordedRun run = new RecordedRun(run("isolate n0", ISOLATE_N0));
+        Availability.Share before = run.availability().share("fails", Scope.MINORITY);
 
-        assertNotSame(ofFirst, Availability.of(second));
-        assertSame(ofFirst, Availability.read(first.directory()));
-        assertSame(ofFirst, Availability.of(first));
+        Files.delete(run.files().history());
+        Files.delete(run.files().faults());
 
-        Files.writeString(first.directory().resolve("history.jsonl"), "");
-        assertEquals(0, Availability.of(first).modes().size());
+        assertEquals(before, run.availability().share("fails", Scope.MINORITY));
+        assertEquals(1, run.timeline().faults().size());
     }
 
-    private RunResult result(String name) throws IOException {
-        RunFilesFixture files = new RunFilesFixture(1, 1_000 * MS);
-        files.invoke(0, 0, "stale", "n0");
-        Scenario scenario = ScenarioFile.parse("f.yaml", """
-                name: short
-                description: A test.
-                nodes: 1
-                workload: {keys: 1, clients: [{count: 1, mix: {write: 1, consistent-read: 1}}]}
-                time: 1s
-                expect: {consistent: linearizable}
-                """);
-        return new RunResultBuilder(scenario, files.write(Files.createDirectory(directory.resolve(name))))
-                .operations(1)
-                .build();
+    @Test
+    void aStalledLinkMakesSidesAsACutOneDoes() throws IOException {
+        assertEquals(List.of("59 %", "0 %", "no client", "0 %"), row(run("stall n0", ISOLATE_N0), "fails"));
     }
 
     @Test
@@ -201,7 +180,12 @@ final class AvailabilityTest {
         assertEquals("0 %", row(directory, "fails").get(3));
 
         Files.writeString(faults, "\n{}\n", StandardOpenOption.APPEND);
-        IOException e = assertThrows(IOException.class, () -> Availability.read(directory));
+        IOException e = assertThrows(IOException.class, () -> new RecordedRun(directory).availability());
         assertTrue(String.valueOf(e.getMessage()).startsWith(faults + ":3: expected JSON"), e.getMessage());
+    }
+
+    private static String missedClients(Path directory, long endNanos) throws IOException {
+        RecordedRun run = new RecordedRun(directory);
+        return MissedClients.warning(run.faults(), run.info().nodes(), run.history(), endNanos);
     }
 }

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /** The files of a run that availability is computed from. The nodes are n0, n1 and so on. */
@@ -14,6 +16,7 @@ final class RunFilesFixture {
     private final ObjectNode run = object();
     private final List<ObjectNode> history = new ArrayList<>();
     private final List<ObjectNode> faults = new ArrayList<>();
+    private final Map<Integer, Integer> indeterminate = new HashMap<>();
 
     RunFilesFixture(int nodes, long endedNanos) {
         IntStream.range(0, nodes)
@@ -43,8 +46,12 @@ final class RunFilesFixture {
     }
 
     private ObjectNode event(long nanos, int process, String type, String node) {
+        // After an indeterminate operation, a client continues as a new process.
+        int retired =
+                indeterminate.merge(process, type.equals("info") ? 1 : 0, Integer::sum) - (type.equals("info") ? 1 : 0);
         ObjectNode event = object().put("time", nanos)
-                .put("process", process)
+                .put("process", process + 1_000 * retired)
+                .put("f", "read")
                 .put("type", type)
                 .put("node", node);
         history.add(event);

@@ -82,7 +82,7 @@ final class SimulatedStoreProperties {
         files.fault(1, "healed", fault, (TO + 1) * TICK, links).put("begun", TO * TICK);
         Path directory = Files.createTempDirectory("availability");
         try {
-            return Availability.read(files.write(directory));
+            return new RecordedRun(files.write(directory)).availability();
         } finally {
             RunFilesFixture.delete(directory);
         }

@@ -135,9 +135,9 @@ class ViolationTextTest {
                 "verdict":"violated","expectation":"linearizable","anomalies":[{"name":"missed-write","description":"x"}]}}}
                 """;
         Files.writeString(run.resolve("verdict.json"), verdict.replace("FAULT", "isolate"));
-        FailureKind stale = FailureKind.findings(run).get(0);
+        FailureKind stale = FailureKind.findings(new RecordedRun(run)).get(0);
         Files.writeString(run.resolve("verdict.json"), verdict.replace("FAULT", "kill"));
-        FailureKind missing = FailureKind.findings(run).get(0);
+        FailureKind missing = FailureKind.findings(new RecordedRun(run)).get(0);
         assertEquals("linearizability violation in strong reads", stale.description());
         assertEquals("acknowledged writes are missing from strong reads", missing.description());
         assertEquals("strong/order/other", missing.key());

@@ -9,7 +9,7 @@ import dev.minos.scenario.internal.baseline.LoadFit;
 import dev.minos.scenario.internal.record.RunConditions;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.ClusterFacts;
-import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.scenario.internal.verdict.FaultOutcomes;
 import dev.minos.scenario.internal.verdict.FinalResults;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.MachineLoad;
@@ -47,7 +47,7 @@ public final class FinishedRuns {
     public Notes judged() {
         ClusterFacts cluster = new ClusterFacts(
                 NODES,
-                new FaultTimeline(false),
+                new FaultOutcomes(false),
                 new ClusterFacts.Crashes(List.of(), doubtful, List.of(), List.of(), processDeaths, true),
                 List.of(),
                 List.of(),

@@ -4,13 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.record.Timing;
+import dev.minos.scenario.internal.timeline.NodeSpan;
+import dev.minos.scenario.internal.timeline.NodeTrack;
+import dev.minos.scenario.internal.timeline.RunEvents;
+import dev.minos.scenario.internal.timeline.StatusSample;
+import dev.minos.scenario.internal.timeline.Timeline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -121,7 +124,7 @@ final class CandidateTest {
 
     @Test
     void namesBecomeTheRolesThatTheNodesHad() {
-        Roles roles = new Roles(List.of("n1", "n2", "n3"), List.of(leads("n2", 0), leads("n3", 3)), 0);
+        Roles roles = roles(leads("n2", 0), leads("n3", 3));
         Plan plan =
                 Plan.parse(List.of("1s +1s isolate n2", "2s +1s cut n3>n2", "4s +1s kill n3", "5s +1s pause n1,n2"));
         assertEquals(
@@ -131,12 +134,12 @@ final class CandidateTest {
                         "4s +1s kill leader",
                         "5s +1s pause follower-1,first-leader"),
                 roles.in(plan, List.of()).lines());
-        assertEquals(plan, new Roles(roles.nodes(), List.of(), 0).in(plan, List.of()));
+        assertEquals(plan, roles().in(plan, List.of()));
     }
 
     @Test
     void aStepOfAChainTargetsTheLeaderIfItsNodeLedAndNoOtherStepDependsOnIt() {
-        Roles roles = new Roles(List.of("n1", "n2", "n3"), List.of(leads("n2", 0), leads("n3", 3)), 0);
+        Roles roles = roles(leads("n2", 0), leads("n3", 3));
         Plan plan = Plan.parse(List.of(
                 "0s +1s on write: pause it",
                 "then 3s +1s disk-full follower-2",
@@ -159,20 +162,21 @@ final class CandidateTest {
 
     @Test
     void theNameOfAFileIsNoRole() {
-        Roles roles = new Roles(List.of("n1", "n2", "n3"), List.of(leads("n2", 0)), 0);
+        Roles roles = roles(leads("n2", 0));
         Plan plan = Plan.parse(List.of("1s +1s truncate n2 **/leader-epoch-checkpoint"));
         assertEquals(
                 List.of("1s +1s truncate leader **/leader-epoch-checkpoint"),
                 roles.in(plan, List.of()).lines());
     }
 
-    private static JsonNode leads(String node, int second) {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("time", Duration.ofSeconds(second).toNanos())
-                .put("node", node)
-                .put("role", "leader")
-                .put("term", second);
+    private static StatusSample leads(String node, int second) {
+        return new StatusSample(
+                node, Duration.ofSeconds(second).toNanos(), NodeSpan.LEADER, second, node, 0, 0, true, null);
+    }
+
+    private static Roles roles(StatusSample... statuses) {
+        List<NodeTrack> tracks = NodeTrack.of(List.of("n1", "n2", "n3"), List.of(statuses));
+        return new Roles(new Timeline(List.of(), List.of(statuses), tracks, RunEvents.NONE, List.of()), 0);
     }
 
     private static Scenario episode(String... steps) {

@@ -7,8 +7,8 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.file.ScenarioYaml;
-import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.ClusterAge;
+import dev.minos.scenario.internal.result.RecordedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,10 +90,10 @@ final class OnsetTest {
     void aRunThatWasNotStoppedIsReplayedToItsFinalReads() throws IOException {
         fault("pause n1", 1);
         read(3, 4, 2, "1s +1s pause n1");
-        FailureKind kind = FailureKind.shownBy(run).get(0);
+        FailureKind kind = FailureKind.shownBy(new RecordedRun(run)).get(0);
         for (String line : List.of("", "stop-at-violation: true\n")) {
             Files.writeString(run.resolve("scenario.yaml"), line, StandardOpenOption.APPEND);
-            Originals originals = Originals.of(new RunDirectory(run), kind, false, false);
+            Originals originals = Originals.of(new RecordedRun(run), kind, false, false);
             assertEquals(Set.of(), Sought.of(kind).only(originals.scenario()).stopAt());
         }
     }
@@ -153,7 +153,7 @@ final class OnsetTest {
     }
 
     private Originals loss() throws IOException {
-        return Originals.of(new RunDirectory(run), FailureKind.LOST_WRITES, false, false);
+        return Originals.of(new RecordedRun(run), FailureKind.LOST_WRITES, false, false);
     }
 
     @Test
@@ -228,7 +228,8 @@ final class OnsetTest {
     }
 
     private Originals originals(boolean mayDelay) throws IOException {
-        return Originals.of(new RunDirectory(run), FailureKind.shownBy(run).get(0), false, mayDelay);
+        return Originals.of(
+                new RecordedRun(run), FailureKind.shownBy(new RecordedRun(run)).get(0), false, mayDelay);
     }
 
     private static List<String> lines(Originals originals) {

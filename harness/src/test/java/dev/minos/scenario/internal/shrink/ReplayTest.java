@@ -14,6 +14,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.testing.harness.ModeResultBuilder;
 import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
@@ -53,7 +54,7 @@ final class ReplayTest {
                 "{'time':15000000000,'id':2,'phase':'healed','fault':'kill n2','intent':'kill one'}",
                 "{'time':17000000000,'id':1,'phase':'healed','fault':'isolate n3','intent':'isolate leader'}");
         assertTrue(Replay.isRun(directory));
-        Replay replay = Replay.of(new RunDirectory(directory));
+        Replay replay = Replay.of(new RecordedRun(directory));
         assertEquals(
                 List.of("1s +4s isolate leader", "2s +1s kill n2"),
                 replay.scenario().plan().lines());
@@ -74,13 +75,13 @@ final class ReplayTest {
                 "{'time':15000000000,'id':2,'phase':'skipped','fault':'kill n9','intent':'kill n9'}");
         assertEquals(
                 List.of("1s +2s pause n1"),
-                Replay.of(new RunDirectory(directory)).scenario().plan().lines());
+                Replay.of(new RecordedRun(directory)).scenario().plan().lines());
     }
 
     @Test
     void aRunWhoseFaultsNeverTookEffectIsKnown() throws IOException {
         write("{'time':13000000000,'id':1,'phase':'skipped','fault':'kill n9','intent':'kill n9'}");
-        assertTrue(Replay.of(new RunDirectory(directory)).unbroken());
+        assertTrue(Replay.of(new RecordedRun(directory)).unbroken());
     }
 
     @Test
@@ -96,7 +97,7 @@ final class ReplayTest {
                                         "faults: [kill n4, kill n5, pause n1], pattern: swarm, rest: 3s, hold: 6s, for: 30s"))
                 .withNodes(3);
         Files.writeString(new RunDirectory(directory).scenario(), ScenarioYaml.text(smaller));
-        assertEquals(3, Replay.of(new RunDirectory(directory)).scenario().nodes());
+        assertEquals(3, Replay.of(new RecordedRun(directory)).scenario().nodes());
     }
 
     @Test
@@ -109,7 +110,7 @@ final class ReplayTest {
         Files.writeString(new RunDirectory(directory).verdict(), "{\"online\":{\"stoppedAt\":16400000000}}");
         assertEquals(
                 List.of("0s +1s kill n2", "2s +5s isolate leader"),
-                Replay.of(new RunDirectory(directory)).scenario().plan().lines());
+                Replay.of(new RecordedRun(directory)).scenario().plan().lines());
     }
 
     @Test
@@ -120,7 +121,7 @@ final class ReplayTest {
         Files.writeString(new RunDirectory(directory).verdict(), "{\"online\":{\"stoppedAt\":15990000000}}");
         assertEquals(
                 List.of("0s +6s kill n2"),
-                Replay.of(new RunDirectory(directory)).scenario().plan().lines());
+                Replay.of(new RecordedRun(directory)).scenario().plan().lines());
     }
 
     @Test
@@ -129,7 +130,7 @@ final class ReplayTest {
                 "{'time':12000000000,'id':1,'phase':'installed','fault':'kill n2','intent':'kill n2'}",
                 "{'time':15000000000,'id':1,'phase':'healed','fault':'kill n2','intent':'kill n2'}");
         Files.writeString(new RunDirectory(directory).scenario(), SCENARIO.formatted("time: 12s"));
-        Scenario again = Replay.of(new RunDirectory(directory)).scenario();
+        Scenario again = Replay.of(new RecordedRun(directory)).scenario();
         assertEquals(Duration.ofSeconds(12), again.timing().time());
         assertEquals(
                 Duration.ofSeconds(9),
@@ -141,12 +142,19 @@ final class ReplayTest {
         write("{'time':13000000000,'id':1,'phase':'skipped','fault':'kill n9','intent':'kill n9'}");
         RunDirectory run = new RunDirectory(directory);
         Files.writeString(run.scenario(), SCENARIO.formatted("time: 12s\nload: 10%..100%"));
-        assertEquals(new Load(10, 100), Replay.of(run).scenario().load());
+        assertEquals(
+                new Load(10, 100),
+                Replay.of(new RecordedRun(run.path())).scenario().load());
         Files.writeString(run.run(), "{\"loadPercent\":35}");
         assertEquals(
-                new Load(35, 35), Replay.of(run).times(1).scenarios().get(0).load());
+                new Load(35, 35),
+                Replay.of(new RecordedRun(run.path()))
+                        .times(1)
+                        .scenarios()
+                        .get(0)
+                        .load());
         Files.writeString(run.scenario(), SCENARIO.formatted("time: 12s"));
-        assertNull(Replay.of(run).scenario().load());
+        assertNull(Replay.of(new RecordedRun(run.path())).scenario().load());
     }
 
     @Test

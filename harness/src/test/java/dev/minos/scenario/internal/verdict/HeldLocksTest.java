@@ -8,9 +8,11 @@ import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.reach.KeyOutages;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.spi.Promises;
+import dev.minos.testing.harness.FaultSpans;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -78,9 +80,9 @@ final class HeldLocksTest {
             add(history, 2 * i, "a", a.charAt(i));
             add(history, 2 * i + 1, "b", b.charAt(i));
         }
-        List<FaultTimeline.Span> faults = faultAt == null
+        List<FaultSpan> faults = faultAt == null
                 ? List.of()
-                : List.of(new FaultTimeline.Span(
+                : List.of(FaultSpans.active(
                         1, "pause n1", faultAt * TICK, (faultAt + 1) * TICK, List.of(), List.of("n1")));
         long end = a.length() * TICK;
         Liveness liveness = new Liveness(NODES, RULE);

@@ -13,9 +13,11 @@ import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.record.Recovery;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.spi.Promises;
+import dev.minos.testing.harness.FaultSpans;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +35,7 @@ final class LivenessTest {
     private static final Reply OK = Reply.ok("v", -1, "n1");
     private static final Reply FAIL = Reply.fail("refused", null);
     private static final Reply INFO = Reply.info("timeout", null);
-    private static final FaultTimeline.Span KILL =
-            new FaultTimeline.Span(1, "kill n1", 100, 200, List.of(), List.of("n1"));
+    private static final FaultSpan KILL = FaultSpans.active(1, "kill n1", 100, 200, List.of(), List.of("n1"));
 
     @Test
     void aFaultHoldsUpUntilTheFirstAnswerToWhatWasAskedAfterIt() {
@@ -86,12 +87,12 @@ final class LivenessTest {
 
     @Test
     void aStallCountsOnlyWhileAMajorityIsThere() {
-        List<FaultTimeline.Span> faults = List.of(KILL);
+        List<FaultSpan> faults = List.of(KILL);
         assertTrue(stalls(faults, Duration.ofNanos(240)).isEmpty());
         List<LivenessViolation> stalls = stalls(faults, Duration.ofNanos(239));
         assertEquals(1, stalls.size(), stalls::toString);
-        List<FaultTimeline.Span> all =
-                List.of(KILL, new FaultTimeline.Span(2, "pause n2,n3", 300, 600, List.of(), List.of("n2", "n3")));
+        List<FaultSpan> all =
+                List.of(KILL, FaultSpans.active(2, "pause n2,n3", 300, 600, List.of(), List.of("n2", "n3")));
         assertTrue(stalls(all, Duration.ofNanos(90)).isEmpty());
     }
 
@@ -118,8 +119,8 @@ final class LivenessTest {
                 new Liveness.Rule(Set.of("write", "consistent"), bound, true, Promises.DEFAULT, true, LockLease.NONE);
         for (String line : List.of("slow-fsync %s 3s", "delay log-sync %s 3s", "cpu %s 2%%")) {
             for (List<String> slow : List.of(List.of("n1"), List.of("n1", "n2"))) {
-                List<FaultTimeline.Span> faults = List.of(
-                        new FaultTimeline.Span(1, line.formatted(String.join(",", slow)), 0, 500, List.of(), slow));
+                List<FaultSpan> faults =
+                        List.of(FaultSpans.active(1, line.formatted(String.join(",", slow)), 0, 500, List.of(), slow));
 
                 assertEquals(List.of(), stalls(faults, bound));
                 assertEquals(
@@ -129,9 +130,9 @@ final class LivenessTest {
         }
     }
 
-    private static List<FaultTimeline.Span> hungLogs(String... nodes) {
+    private static List<FaultSpan> hungLogs(String... nodes) {
         String line = "block log-sync " + String.join(",", nodes);
-        return List.of(new FaultTimeline.Span(1, line, 0, 500, List.of(), List.of(nodes)));
+        return List.of(FaultSpans.active(1, line, 0, 500, List.of(), List.of(nodes)));
     }
 
     private static Window window(History history, long endNanos) {
@@ -140,7 +141,7 @@ final class LivenessTest {
                 .get(0);
     }
 
-    private static List<LivenessViolation> stalls(List<FaultTimeline.Span> faults, Duration bound) {
+    private static List<LivenessViolation> stalls(List<FaultSpan> faults, Duration bound) {
         return new Liveness(NODES, new Liveness.Rule(Set.of("write", "consistent"), bound, true, Promises.DEFAULT))
                 .stalls(history(), WORKLOAD.kind(), faults, 0, 500);
     }

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.minos.fault.Link;
 import dev.minos.fault.internal.language.Grudges;
 import dev.minos.scenario.Window;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.Interval;
 import dev.minos.scenario.internal.verdict.MajorityHealth.Health;
-import dev.minos.scenario.internal.verdict.MajorityHealth.Stretch;
+import dev.minos.testing.harness.FaultSpans;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -18,7 +20,7 @@ final class MajorityHealthTest {
     @Test
     void aLargeClusterHasAMajorityToo() {
         List<String> many = IntStream.rangeClosed(1, 71).mapToObj(i -> "n" + i).toList();
-        FaultTimeline.Span split = cut(Grudges.partition(List.of(many.subList(0, 36), many.subList(36, 71))));
+        FaultSpan split = cut(Grudges.partition(List.of(many.subList(0, 36), many.subList(36, 71))));
         assertEquals(Health.HEALTHY, MajorityHealth.during(many, List.of()));
         assertEquals(Health.HEALTHY, MajorityHealth.during(many, List.of(split)));
         assertEquals(Health.LOST, MajorityHealth.during(many, List.of(split, down("kill", "n1"))));
@@ -37,12 +39,12 @@ final class MajorityHealthTest {
             boolean exists = IntStream.range(0, 32)
                     .anyMatch(
                             set -> Integer.bitCount(set) == 3 && cuts.stream().noneMatch(pair -> (set & pair) == pair));
-            FaultTimeline.Span[] faults = cuts.stream()
+            FaultSpan[] faults = cuts.stream()
                     .map(pair -> cut(Grudges.partition(IntStream.range(0, 5)
                             .filter(i -> (pair >> i & 1) == 1)
                             .mapToObj(i -> List.of(NODES.get(i)))
                             .toList())))
-                    .toArray(FaultTimeline.Span[]::new);
+                    .toArray(FaultSpan[]::new);
             assertEquals(exists ? Health.HEALTHY : Health.LOST, during(faults), cuts.toString());
         });
     }
@@ -74,28 +76,27 @@ final class MajorityHealthTest {
 
     @Test
     void theNodesMayDependOnAService() {
-        FaultTimeline.Span kill =
-                new FaultTimeline.Span(1, "kill service.dcs", 0, 1, List.of(), List.of("service.dcs"));
+        FaultSpan kill = FaultSpans.active(1, "kill service.dcs", 0, 1, List.of(), List.of("service.dcs"));
         assertEquals(Health.HAMPERED, during(kill));
         List<String> links = List.of("n1>n2", "n2>n1", "n1>service.dcs", "service.dcs>n1");
         List<String> ends = List.of("n1", "n2", "service.dcs");
-        assertEquals(Health.HEALTHY, during(new FaultTimeline.Span(1, "isolate n1", 0, 1, links, ends)));
+        assertEquals(Health.HEALTHY, during(FaultSpans.active(1, "isolate n1", 0, 1, links, ends)));
     }
 
     @Test
     void whoDoesNotVoteNeitherCountsNorMatters() {
         List<String> voters = NODES.subList(0, 4);
-        FaultTimeline.Span split = cut(Grudges.partition(List.of(List.of("n1", "n2"), List.of("n3", "n4", "n5"))));
+        FaultSpan split = cut(Grudges.partition(List.of(List.of("n1", "n2"), List.of("n3", "n4", "n5"))));
         assertEquals(Health.LOST, MajorityHealth.during(voters, List.of(split)));
         assertEquals(Health.HEALTHY, MajorityHealth.during(voters, List.of(down("kill", "n5"))));
     }
 
     @Test
     void aStretchEndsWhenTheMajorityDoes() {
-        List<FaultTimeline.Span> faults =
+        List<FaultSpan> faults =
                 List.of(span(20, 40, "kill", "n1"), span(30, 50, "pause", "n2", "n3"), span(60, 70, "slow", "n1"));
         assertEquals(
-                List.of(new Stretch(10, 30), new Stretch(50, 60), new Stretch(70, 100)),
+                List.of(new Interval(10, 30), new Interval(50, 60), new Interval(70, 100)),
                 MajorityHealth.stretches(NODES, faults, 10, 100));
         assertEquals(Window.Left.NO_MAJORITY, MajorityHealth.left(NODES, faults, 31, 39));
         assertEquals(Window.Left.A_MAJORITY, MajorityHealth.left(NODES, faults, 31, 45));
@@ -111,25 +112,25 @@ final class MajorityHealthTest {
 
     @Test
     void whoIsAddedWasNoVoterBefore() {
-        List<FaultTimeline.Span> faults = List.of(span(20, 40, "pause", "n1", "n2"), span(60, 70, "add", "n5"));
+        List<FaultSpan> faults = List.of(span(20, 40, "pause", "n1", "n2"), span(60, 70, "add", "n5"));
         assertEquals(
-                List.of(new Stretch(10, 20), new Stretch(40, 100)), MajorityHealth.stretches(NODES, faults, 10, 100));
+                List.of(new Interval(10, 20), new Interval(40, 100)), MajorityHealth.stretches(NODES, faults, 10, 100));
     }
 
-    private static Health during(FaultTimeline.Span... inForce) {
+    private static Health during(FaultSpan... inForce) {
         return MajorityHealth.during(NODES, List.of(inForce));
     }
 
-    private static FaultTimeline.Span down(String verb, String... nodes) {
+    private static FaultSpan down(String verb, String... nodes) {
         return span(0, 10, verb, nodes);
     }
 
-    private static FaultTimeline.Span span(long from, long to, String verb, String... nodes) {
-        return new FaultTimeline.Span(1, verb + " " + String.join(",", nodes), from, to, List.of(), List.of(nodes));
+    private static FaultSpan span(long from, long to, String verb, String... nodes) {
+        return FaultSpans.active(1, verb + " " + String.join(",", nodes), from, to, List.of(), List.of(nodes));
     }
 
-    private static FaultTimeline.Span cut(Collection<Link> links) {
+    private static FaultSpan cut(Collection<Link> links) {
         List<String> texts = links.stream().map(Link::toString).toList();
-        return new FaultTimeline.Span(2, "cut " + String.join(" ", texts), 0, 10, texts, List.of());
+        return FaultSpans.active(2, "cut " + String.join(" ", texts), 0, 10, texts, List.of());
     }
 }

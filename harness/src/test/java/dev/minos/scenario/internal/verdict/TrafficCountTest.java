@@ -10,7 +10,9 @@ import dev.minos.history.HistoryBuilder;
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
+import dev.minos.testing.harness.FaultSpans;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +37,8 @@ final class TrafficCountTest {
         builder.at(70).invoke(2, "write", "k0", "2-1");
         builder.at(120).in("consistent").invoke(1, "read", "k0", null);
         builder.at(130).ok(1, "0-1");
-        List<FaultTimeline.Span> faults = List.of(
-                new FaultTimeline.Span(1, "isolate n1", 50, Long.MAX_VALUE, List.of("n1>n2", "n2>n1"), List.of("n1")));
+        List<FaultSpan> faults = List.of(
+                FaultSpans.active(1, "isolate n1", 50, Long.MAX_VALUE, List.of("n1>n2", "n2>n1"), List.of("n1")));
 
         Traffic traffic = TrafficCount.of(builder.build(), List.of("n1", "n2", "n3"), faults, WORKLOAD, 100);
 
@@ -53,8 +55,7 @@ final class TrafficCountTest {
         HistoryBuilder builder = History.builder();
         builder.at(60).invoke(0, "write", "k0", "0-1");
         builder.at(85).ok(0, null);
-        List<FaultTimeline.Span> faults =
-                List.of(new FaultTimeline.Span(1, "kill n1", 50, 80, List.of(), List.of("n1")));
+        List<FaultSpan> faults = List.of(FaultSpans.active(1, "kill n1", 50, 80, List.of(), List.of("n1")));
         Traffic traffic = TrafficCount.of(builder.build(), List.of("n1", "n2", "n3"), faults, WORKLOAD, 100);
         assertEquals(
                 new Window.Counts(1, 0, 0, 0),
@@ -77,9 +78,9 @@ final class TrafficCountTest {
                 builder.ok(0, null);
             }
         }
-        List<FaultTimeline.Span> faults = List.of(
-                new FaultTimeline.Span(1, "pause n1", 1_000 * milli, 1_300 * milli, List.of(), List.of("n1")),
-                new FaultTimeline.Span(2, "kill n1", killedMillis * milli, 6_300 * milli, List.of(), List.of("n1")));
+        List<FaultSpan> faults = List.of(
+                FaultSpans.active(1, "pause n1", 1_000 * milli, 1_300 * milli, List.of(), List.of("n1")),
+                FaultSpans.active(2, "kill n1", killedMillis * milli, 6_300 * milli, List.of(), List.of("n1")));
 
         List<Window> windows = TrafficCount.of(builder.build(), List.of("n1"), faults, WORKLOAD, 11_000 * milli)
                 .windows();
@@ -94,8 +95,8 @@ final class TrafficCountTest {
     @Test
     void cutsOfLinksThatNobodyUsesShowNothing() {
         Traffic traffic = new Traffic(Map.of("write", new Window.Counts(900, 800, 0, 100)), List.of());
-        FaultTimeline.Span cut = new FaultTimeline.Span(1, "isolate n1", 0, 9, List.of("n1>n2"), List.of("n1"));
-        FaultTimeline.Span kill = new FaultTimeline.Span(2, "kill n1", 0, 9, List.of(), List.of("n1"));
+        FaultSpan cut = FaultSpans.active(1, "isolate n1", 0, 9, List.of("n1>n2"), List.of("n1"));
+        FaultSpan kill = FaultSpans.active(2, "kill n1", 0, 9, List.of(), List.of("n1"));
         assertNotNull(traffic.detour(List.of(kill, cut), 2_000));
         assertNull(traffic.detour(List.of(kill, cut), 200_000));
         assertNull(traffic.detour(List.of(kill, cut), Observed.NOT_COUNTED));

@@ -8,6 +8,8 @@ import dev.minos.history.Recorder;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.file.ScenarioYaml;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.testing.harness.FaultSpans;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,7 +36,7 @@ final class WritingTransactionsTest {
                 Object steps = List.of(List.of(now.get() <= 200 ? "append" : "r", "k", now.get()));
                 recorder.ok(recorder.invoke(0, "txn", null, steps, "consistent", "n1"), steps, -1, "n1");
             }
-            FaultTimeline.Span kill = new FaultTimeline.Span(1, "kill n1", 50, 100, List.of(), List.of("n1"));
+            FaultSpan kill = FaultSpans.active(1, "kill n1", 50, 100, List.of(), List.of("n1"));
             Traffic traffic =
                     TrafficCount.of(recorder.snapshot(), List.of("n1"), List.of(kill), SCENARIO.workload(), 1000);
             assertEquals(800, traffic.windows().get(0).recovery().stallNanos());

@@ -6,18 +6,16 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
-import dev.minos.scenario.internal.result.FaultWindow;
-import dev.minos.scenario.internal.status.NodeSpan;
-import dev.minos.scenario.internal.status.NodeTrack;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.NodeSpan;
+import dev.minos.scenario.internal.timeline.NodeTrack;
+import dev.minos.scenario.internal.timeline.Topology;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Says what the testbed knows of the moment of an operation: which faults hit its node or that of the write which it missed, and
  * who led. A fault elsewhere is named only beside one of those, if it could explain the violation equally well.
  */
-record FaultContext(List<FaultWindow> faults, List<NodeTrack> tracks) {
+record FaultContext(List<FaultSpan> faults, List<NodeTrack> tracks) {
     private static final Set<Role> CULPRITS = Set.of(Role.STALE_OBSERVATION, Role.CULPRIT);
     private static final int MOST_NAMED = 4;
 
@@ -53,7 +51,12 @@ record FaultContext(List<FaultWindow> faults, List<NodeTrack> tracks) {
         long when = op.completedNanos();
         NodeSpan own = spanOf(node, when);
         Optional<NodeSpan> other = leaderBeside(node, when);
-        return faults.stream().anyMatch(fault -> fault.covers(when) && cuts(fault, node))
+        return Topology.of(
+                                nodes(),
+                                faults.stream()
+                                        .filter(fault -> fault.covers(when))
+                                        .toList())
+                        .isCutOff(node)
                 || (own != null && other.isPresent() && other.get().supersedes(own));
     }
 
@@ -71,9 +74,9 @@ record FaultContext(List<FaultWindow> faults, List<NodeTrack> tracks) {
         List<Operation> missed = newer.stream()
                 .filter(op -> op.node() != null && !node.equals(op.node()))
                 .toList();
-        FaultWindow fault = faultAt(node, read, missed).orElse(null);
-        FaultWindow ofWriter = faultAtWriter(missed, read, fault).orElse(null);
-        List<FaultWindow> equals = equallyLikely(
+        FaultSpan fault = faultAt(node, read, missed).orElse(null);
+        FaultSpan ofWriter = faultAtWriter(missed, read, fault).orElse(null);
+        List<FaultSpan> equals = equallyLikely(
                 Stream.of(fault, ofWriter).filter(Objects::nonNull).toList(), read, newer);
         boolean isClear = equals.isEmpty();
         boolean isCutOff = fault != null && fault.covers(read.completedNanos()) && cuts(fault, node);
@@ -97,20 +100,18 @@ record FaultContext(List<FaultWindow> faults, List<NodeTrack> tracks) {
      * The suspects and their rivals, or nothing if they have none. A rival came between the write and the read. It must be able
      * to lose data, unless no suspect can and none was active at either operation.
      */
-    private List<FaultWindow> equallyLikely(List<FaultWindow> suspects, Operation read, List<Operation> newer) {
+    private List<FaultSpan> equallyLikely(List<FaultSpan> suspects, Operation read, List<Operation> newer) {
         long when = read.completedNanos();
         long since = newer.stream()
                 .mapToLong(Operation::invokedNanos)
                 .min()
-                .orElseGet(() -> suspects.stream()
-                        .mapToLong(FaultWindow::fromNanos)
-                        .min()
-                        .orElse(when));
+                .orElseGet(() ->
+                        suspects.stream().mapToLong(FaultSpan::fromNanos).min().orElse(when));
         boolean standsOut = suspects.stream()
                 .anyMatch(f -> mayLoseData(f)
                         || f.covers(when)
                         || newer.stream().anyMatch(write -> f.covers(write.completedNanos())));
-        List<FaultWindow> all = faults.stream()
+        List<FaultSpan> all = faults.stream()
                 .filter(f -> suspects.contains(f)
                         || (f.tookEffect()
                                 && f.toNanos() > since
@@ -120,37 +121,34 @@ record FaultContext(List<FaultWindow> faults, List<NodeTrack> tracks) {
         return suspects.isEmpty() || suspects.containsAll(all) ? List.of() : all;
     }
 
-    private static boolean mayLoseData(FaultWindow fault) {
-        Impact impact = Impact.of(fault.fault());
-        return impact != Impact.PAUSES && !impact.isOnLinks();
+    private static boolean mayLoseData(FaultSpan fault) {
+        return fault.impact() != Impact.PAUSES && !fault.impact().isOnLinks();
     }
 
     /** Of the faults that had hit the node or its link to a writer: an active one, else one during a missed write, else the last. */
-    private Optional<FaultWindow> faultAt(String node, Operation read, List<Operation> missed) {
+    private Optional<FaultSpan> faultAt(String node, Operation read, List<Operation> missed) {
         long when = read.completedNanos();
         return faults.stream()
-                .filter(f -> f.inForce() && f.fromNanos() <= when)
+                .filter(f -> f.wasActive() && f.fromNanos() <= when)
                 .filter(f -> touches(f, node)
                         || missed.stream()
                                 .anyMatch(write -> f.toNanos() > write.invokedNanos()
-                                        && f.links().contains(write.node() + ">" + node)))
-                .max(Comparator.comparing((FaultWindow f) -> f.covers(when))
-                        .thenComparing(f -> f.covers(when) && (cuts(f, node) || f.hits(node)))
+                                        && f.links().stream()
+                                                .anyMatch(link -> link.from().equals(write.node())
+                                                        && link.to().equals(node))))
+                .max(Comparator.comparing((FaultSpan f) -> f.covers(when))
+                        .thenComparing(f -> f.covers(when)
+                                && (cuts(f, node)
+                                        || (f.links().isEmpty() && f.nodes().contains(node))))
                         .thenComparing(f -> missed.stream().anyMatch(write -> f.covers(write.completedNanos())))
-                        .thenComparingLong(FaultWindow::fromNanos));
+                        .thenComparingLong(FaultSpan::fromNanos));
     }
 
-    /** A fault on links has every node at one of their ends, so it counts only for those that lose the most. */
-    private boolean touches(FaultWindow fault, String node) {
-        Map<String, Long> ends = fault.links().stream()
-                .flatMap(link -> Stream.of(link.split(">", 2)))
-                .collect(Collectors.groupingBy(end -> end, Collectors.counting()));
-        return fault.hits(node)
-                || cuts(fault, node)
-                || (ends.containsKey(node) && ends.get(node).equals(Collections.max(ends.values())));
+    private boolean touches(FaultSpan fault, String node) {
+        return fault.targets(nodes()).contains(node);
     }
 
-    private String faultSentence(String node, Operation read, @Nullable FaultWindow fault) {
+    private String faultSentence(String node, Operation read, @Nullable FaultSpan fault) {
         String answered = (OperationText.reads(read) ? "The read" : "The operation") + " was served by " + node;
         long when = read.completedNanos();
         if (fault == null) {
@@ -169,13 +167,16 @@ record FaultContext(List<FaultWindow> faults, List<NodeTrack> tracks) {
                 : answered + ", " + since + " after " + name(fault) + " took effect.";
     }
 
-    private static String name(FaultWindow fault) {
+    private static String name(FaultSpan fault) {
         return "“" + Formats.visible(fault.fault(), 60) + "”";
     }
 
-    /** Only the statuses tell how many nodes a majority is. */
-    private boolean cuts(FaultWindow fault, String node) {
-        return !tracks.isEmpty() && fault.cutsFromMajority(node, tracks.size());
+    private boolean cuts(FaultSpan fault, String node) {
+        return fault.alone(nodes()).isCutOff(node);
+    }
+
+    private List<String> nodes() {
+        return tracks.stream().map(NodeTrack::node).toList();
     }
 
     private String leaderSentence(String node, Operation read) {
@@ -204,19 +205,19 @@ record FaultContext(List<FaultWindow> faults, List<NodeTrack> tracks) {
     }
 
     /** @param named the fault at the read's node; the writer's is named too only if that one was over before the write */
-    private Optional<FaultWindow> faultAtWriter(List<Operation> missed, Operation read, @Nullable FaultWindow named) {
+    private Optional<FaultSpan> faultAtWriter(List<Operation> missed, Operation read, @Nullable FaultSpan named) {
         if (missed.stream().map(Operation::node).distinct().count() != 1) {
             return Optional.empty();
         }
         Operation write = missed.get(0);
         return faults.stream()
-                .filter(f -> f.inForce() && touches(f, String.valueOf(write.node())))
+                .filter(f -> f.wasActive() && touches(f, String.valueOf(write.node())))
                 .filter(f -> f.toNanos() > write.invokedNanos() && f.fromNanos() <= read.completedNanos())
-                .min(Comparator.comparingLong(FaultWindow::fromNanos))
+                .min(Comparator.comparingLong(FaultSpan::fromNanos))
                 .filter(f -> named == null || named.toNanos() < write.invokedNanos());
     }
 
-    private static String writerSentence(List<Operation> missed, @Nullable FaultWindow fault) {
+    private static String writerSentence(List<Operation> missed, @Nullable FaultSpan fault) {
         if (missed.isEmpty()) {
             return "";
         }

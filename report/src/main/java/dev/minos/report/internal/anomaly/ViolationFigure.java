@@ -8,7 +8,7 @@ import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.StoredText;
-import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -119,8 +119,8 @@ public record ViolationFigure(Run run, Violation violation, List<Operation> oper
                 .mapToLong(op -> Math.max(op.invokedNanos(), op.completedNanos()))
                 .max()
                 .orElse(from);
-        List<FaultWindow> faults = run.faults().stream()
-                .filter(f -> f.inForce() && f.fromNanos() <= to && f.toNanos() >= from)
+        List<FaultSpan> faults = run.faults().stream()
+                .filter(f -> f.wasActive() && f.fromNanos() <= to && f.toNanos() >= from)
                 .limit(4)
                 .toList();
         return new ViolationPicture.Scene(

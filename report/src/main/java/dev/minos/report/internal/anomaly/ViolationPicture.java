@@ -11,9 +11,9 @@ import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.StoredText;
-import dev.minos.scenario.internal.result.FaultWindow;
-import dev.minos.scenario.internal.status.NodeSpan;
-import dev.minos.scenario.internal.status.NodeTrack;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.NodeSpan;
+import dev.minos.scenario.internal.timeline.NodeTrack;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -44,7 +44,7 @@ final class ViolationPicture {
     private final Excerpts excerpts;
     private final Map<Integer, Integer> groups;
     private final boolean severalKeys;
-    private final List<FaultWindow> faults;
+    private final List<FaultSpan> faults;
     private final List<NodeTrack> tracks;
     private final Map<Integer, Integer> laneOf = new LinkedHashMap<>();
     private final TimeAxis axis;
@@ -79,7 +79,7 @@ final class ViolationPicture {
     record Scene(
             List<Operation> operations,
             int culprit,
-            List<FaultWindow> faults,
+            List<FaultSpan> faults,
             List<NodeTrack> tracks,
             Map<Integer, Integer> groups) {
         Scene {
@@ -98,7 +98,7 @@ final class ViolationPicture {
                 .max()
                 .orElse(0);
         List<Long> moments = new ArrayList<>();
-        for (FaultWindow fault : faults) {
+        for (FaultSpan fault : faults) {
             moments.add(fault.fromNanos());
             if (fault.toNanos() <= last) {
                 moments.add(fault.toNanos());
@@ -163,7 +163,7 @@ final class ViolationPicture {
     private List<Markup> bands() {
         List<Markup> bands = new ArrayList<>();
         for (int i = 0; i < faults.size(); i++) {
-            FaultWindow fault = faults.get(i);
+            FaultSpan fault = faults.get(i);
             double from = axis.ofMoment(fault.fromNanos(), LEFT, right);
             double to = axis.ofMoment(fault.toNanos(), LEFT, right);
             double y = 4 + BAND_LABEL * i;

@@ -2,8 +2,8 @@ package dev.minos.report.internal.data;
 
 import dev.minos.history.Operation;
 import dev.minos.report.internal.html.Formats;
-import dev.minos.scenario.internal.result.RunEvents;
-import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.record.RunFiles;
+import dev.minos.scenario.internal.timeline.RunEvents;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

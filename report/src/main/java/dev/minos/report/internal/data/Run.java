@@ -10,13 +10,15 @@ import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.output.MeasuresJson;
-import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.record.RunFiles;
 import dev.minos.scenario.internal.result.RecordedRun;
-import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
-import dev.minos.scenario.internal.status.NodeSpan;
-import dev.minos.scenario.internal.status.NodeTrack;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.Interval;
+import dev.minos.scenario.internal.timeline.NodeSpan;
+import dev.minos.scenario.internal.timeline.NodeTrack;
+import dev.minos.scenario.internal.timeline.Timeline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * One run as its files tell it.
  *
  * @param recorded null for a history without a run
- * @param directory null for a history without a run
+ * @param faults those of the timeline; one that was never healed ends with the run
  * @param startNanos when the first client asked; before that the cluster was started
  * @param endNanos the last moment that any file knows of
  */
@@ -43,9 +45,8 @@ public record Run(
         RunInfo info,
         RunVerdict judgement,
         @Nullable RecordedRun recorded,
-        List<FaultWindow> faults,
-        List<NodeTrack> tracks,
-        @Nullable Path directory,
+        Timeline timeline,
+        List<FaultSpan> faults,
         LinkTraffic links,
         History history,
         long startNanos,
@@ -56,7 +57,6 @@ public record Run(
 
     public Run {
         faults = List.copyOf(faults);
-        tracks = List.copyOf(tracks);
     }
 
     /** Where a page takes a finished run's verdict from. That of a run that was killed is always derived. */
@@ -67,25 +67,37 @@ public record Run(
 
     public static Run read(Path directory, Source source) throws IOException {
         RecordedRun recorded = new RecordedRun(directory);
-        RunInfo info = RunInfo.read(directory);
-        List<NodeTrack> tracks = NodeTrack.of(info.nodes(), RunFiles.lines(directory.resolve("status.jsonl")));
+        RunInfo info = recorded.info();
+        Timeline timeline = recorded.timeline();
         History history = recorded.history();
-        long end = end(history, tracks);
+        long end = end(history, timeline.tracks());
         long start = history.size() == 0 ? 0 : Math.max(0, history.invokedNanos(0));
         return new Run(
                 anchor(info.scenario()),
                 info,
                 verdict(recorded, history, source),
                 recorded,
-                FaultWindow.read(directory.resolve("faults.jsonl"), end),
-                tracks,
-                directory,
-                LinkTraffic.of(RunFiles.lines(directory.resolve("links.jsonl")), start, end),
+                timeline,
+                timeline.faults().stream()
+                        .map(fault -> fault.toNanos() == Interval.OPEN
+                                ? fault.until(Math.max(end, fault.fromNanos()))
+                                : fault)
+                        .toList(),
+                LinkTraffic.of(RunFiles.lines(recorded.files().links()), start, end),
                 history,
                 start,
                 end,
                 Timing.OF_RUN,
-                warmUp(directory.resolve("scenario.yaml")));
+                warmUp(recorded.files().scenario()));
+    }
+
+    public List<NodeTrack> tracks() {
+        return timeline.tracks();
+    }
+
+    /** Returns null for a history without a run. */
+    public @Nullable Path directory() {
+        return recorded == null ? null : recorded.files().path();
     }
 
     /** The warnings of the preflight and of the checks, a sentence each. */
@@ -134,9 +146,8 @@ public record Run(
                 RunInfo.named(anchor),
                 judgement,
                 null,
+                Timeline.NONE,
                 List.of(),
-                List.of(),
-                null,
                 new LinkTraffic(0, Map.of()),
                 history,
                 start,

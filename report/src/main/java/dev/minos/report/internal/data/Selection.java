@@ -1,6 +1,7 @@
 package dev.minos.report.internal.data;
 
 import dev.minos.history.History;
+import dev.minos.scenario.internal.timeline.Served;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -82,7 +83,7 @@ public final class Selection {
     /** Failed and unknown operations, evenly over the run when there are too many of them. */
     private List<Integer> unanswered(int most) {
         List<Integer> all = IntStream.range(0, history.size())
-                .filter(i -> !Tally.isAnswered(history, i))
+                .filter(i -> !Served.is(history, i))
                 .boxed()
                 .toList();
         int every = Math.max(1, (all.size() + most - 1) / Math.max(1, most));

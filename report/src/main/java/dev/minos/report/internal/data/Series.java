@@ -1,6 +1,7 @@
 package dev.minos.report.internal.data;
 
 import dev.minos.history.History;
+import dev.minos.scenario.internal.timeline.Served;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -67,7 +68,7 @@ public final class Series {
             int kind = kinds.of(i);
             offered[slice(history.invokedNanos(i))]++;
             int ended = slice(Math.max(history.invokedNanos(i), history.completedNanos(i)));
-            if (Tally.isAnswered(history, i)) {
+            if (Served.is(history, i)) {
                 answered[kind][ended]++;
             } else {
                 unanswered[kind][ended]++;

@@ -3,6 +3,7 @@ package dev.minos.report.internal.data;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.report.internal.html.Formats;
+import dev.minos.scenario.internal.timeline.Served;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 
@@ -22,13 +23,8 @@ public final class Tally {
         lastOkNanos = fromNanos;
     }
 
-    /** A refused cas is an answer like any other: the store said what it was asked. */
-    public static boolean isAnswered(History history, int i) {
-        return history.outcome(i) == Outcome.OK || history.refused(i);
-    }
-
     void add(History history, int i) {
-        if (isAnswered(history, i)) {
+        if (Served.is(history, i)) {
             ok++;
             long nanos = history.completedNanos(i) - history.invokedNanos(i);
             micros.recordValue(Math.min(HIGHEST_MICROS, Math.max(0, nanos / 1000)));

@@ -1,7 +1,8 @@
 package dev.minos.report.internal.data;
 
 import dev.minos.history.History;
-import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.Served;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -24,8 +25,8 @@ public record Traffic(List<String> kinds, List<String> labels, List<Part> parts)
         }
     }
 
-    public static Traffic of(OperationGroups kinds, List<FaultWindow> faults, long startNanos, long endNanos) {
-        List<FaultWindow> inForce = faults.stream().filter(FaultWindow::inForce).toList();
+    public static Traffic of(OperationGroups kinds, List<FaultSpan> faults, long startNanos, long endNanos) {
+        List<FaultSpan> inForce = faults.stream().filter(FaultSpan::wasActive).toList();
         List<Part> parts = new ArrayList<>();
         parts.add(part("whole run", 0, startNanos, endNanos, kinds));
         parts.add(new Part("without faults", 0, startNanos, endNanos, false, tallies(kinds, startNanos)));
@@ -90,7 +91,7 @@ public record Traffic(List<String> kinds, List<String> labels, List<Part> parts)
     /** The answered operations sorted by the position of their answer (upper half), as numbers (lower half). */
     private static long[] answersInOrder(History history) {
         return IntStream.range(0, history.size())
-                .filter(i -> Tally.isAnswered(history, i))
+                .filter(i -> Served.is(history, i))
                 .mapToLong(i -> ((long) history.completed(i) << 32) | i)
                 .sorted()
                 .toArray();

@@ -4,7 +4,7 @@ import dev.minos.history.HistoryFormatException;
 import dev.minos.history.Operation;
 import dev.minos.report.internal.html.PackedJson;
 import dev.minos.report.internal.messages.MessageRows.Row;
-import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.record.RunFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

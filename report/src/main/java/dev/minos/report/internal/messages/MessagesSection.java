@@ -7,8 +7,8 @@ import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
-import dev.minos.scenario.internal.result.FaultWindow;
-import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.record.RunFiles;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import dev.minos.system.internal.spi.MessageSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +66,7 @@ public record MessagesSection(Run run, MessageLog log, JsonNode summary) {
         json.put(
                 "faults",
                 run.faults().stream()
-                        .filter(FaultWindow::inForce)
+                        .filter(FaultSpan::wasActive)
                         .map(fault -> List.of(
                                 fault.fromNanos() / 1e9, fault.toNanos() / 1e9, Formats.visible(fault.fault(), 100)))
                         .toList());

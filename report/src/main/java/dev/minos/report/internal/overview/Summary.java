@@ -7,7 +7,6 @@ import dev.minos.report.internal.section.ModeComparison;
 import dev.minos.report.internal.section.RunOverview;
 import dev.minos.report.internal.section.VerdictMarkup;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.internal.result.MissedClients;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -77,8 +76,8 @@ public final class Summary {
 
     private List<Markup> warnings() {
         return runs.stream()
-                .flatMap(run -> MissedClients.in(run.judgement().notes().remarks()).stream()
-                        .map(warning -> (runs.size() > 1 ? run.name() + ": " : "") + warning))
+                .filter(run -> !run.missedClients().isEmpty())
+                .map(run -> (runs.size() > 1 ? run.name() + ": " : "") + run.missedClients())
                 .limit(MAX_NAMED)
                 .map(text -> Markup.of("<p><strong>{}</strong></p>", Formats.visible(text, 400)))
                 .toList();

@@ -3,6 +3,7 @@ package dev.minos.report.internal.section;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.checker.measure.ReadStaleness;
+import dev.minos.fault.Link;
 import dev.minos.report.internal.data.Neighbours;
 import dev.minos.report.internal.data.NodeLog;
 import dev.minos.report.internal.data.OperationGroups;
@@ -15,10 +16,10 @@ import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.internal.result.Availability;
-import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RunInfo;
-import dev.minos.scenario.internal.status.NodeSpan;
-import dev.minos.scenario.internal.status.NodeTrack;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.NodeSpan;
+import dev.minos.scenario.internal.timeline.NodeTrack;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -154,7 +155,7 @@ public final class ChartData {
         json.put(
                 "faults",
                 run.faults().stream()
-                        .filter(FaultWindow::inForce)
+                        .filter(FaultSpan::wasActive)
                         .map(ChartData::fault)
                         .toList());
         json.put("phases", run.phases().stream().map(ChartData::phase).toList());
@@ -221,9 +222,13 @@ public final class ChartData {
                 "bound " + RunInfo.seconds(bound.limit()) + status);
     }
 
-    private static List<Object> fault(FaultWindow fault) {
+    private static List<Object> fault(FaultSpan fault) {
         String name = Formats.visible(fault.fault(), 60);
-        return List.of(seconds(fault.fromNanos()), seconds(fault.toNanos()), name, strings(fault.links()));
+        return List.of(
+                seconds(fault.fromNanos()),
+                seconds(fault.toNanos()),
+                name,
+                strings(fault.links().stream().map(Link::toString).toList()));
     }
 
     private static List<Object> phase(Run.Phase phase) {

@@ -1,14 +1,14 @@
 package dev.minos.report.internal.section;
 
+import dev.minos.fault.FaultLog;
 import dev.minos.history.History;
 import dev.minos.report.internal.data.Run;
-import dev.minos.report.internal.data.Tally;
 import dev.minos.report.internal.data.Traffic;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.scenario.internal.record.Reached;
-import dev.minos.scenario.internal.result.Availability;
-import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.Rate;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.Served;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ public record Digest(
         List<String> labels,
         double seconds,
         int[] answered,
-        List<FaultWindow> faults,
+        List<FaultSpan> faults,
         Rate recurrence) {
     /** Slices of the curve of answers. */
     private static final int SLICES = 60;
@@ -34,7 +34,7 @@ public record Digest(
 
     public static Digest of(Path runDirectory) throws IOException {
         Run run = Run.read(runDirectory, Run.Source.STORED);
-        RunSection section = new RunSection(run, Availability.read(runDirectory));
+        RunSection section = new RunSection(run);
         Traffic traffic = section.traffic();
         return new Digest(
                 section.overview(),
@@ -42,21 +42,21 @@ public record Digest(
                 traffic.labels(),
                 run.servedSeconds(),
                 answered(run),
-                FaultWindow.struck(runDirectory),
-                Rate.of(runDirectory));
+                run.timeline().faults().stream().filter(FaultSpan::tookEffect).toList(),
+                Rate.of(Objects.requireNonNull(run.recorded())));
     }
 
     /** Returns the faults that struck less often in the other run, or for less than half as long. A role may fall to another node there. */
     public List<String> faultsMissingIn(Digest other) {
-        List<FaultWindow> theirs = new ArrayList<>(other.faults);
+        List<FaultSpan> theirs = new ArrayList<>(other.faults);
         List<String> missing = new ArrayList<>();
-        for (FaultWindow fault : faults) {
-            long held = fault.phase().equals("healed") ? nanos(fault) : 0;
+        for (FaultSpan fault : faults) {
+            long held = fault.log().phase() == FaultLog.Phase.HEALED ? nanos(fault) : 0;
             List<String> names = List.of(intent(fault), withoutSeed(fault.fault()));
             String text = intent(fault) + (held > JITTER_NANOS ? " for " + Formats.duration(held) : "");
             theirs.stream()
                     .filter(one -> names.contains(intent(one)) && nanos(one) >= Math.min(held / 2, held - JITTER_NANOS))
-                    .min(Comparator.comparing((FaultWindow one) -> names.indexOf(intent(one)))
+                    .min(Comparator.comparing((FaultSpan one) -> names.indexOf(intent(one)))
                             .thenComparingLong(Digest::nanos))
                     .ifPresentOrElse(theirs::remove, () -> missing.add(text));
         }
@@ -83,12 +83,12 @@ public record Digest(
         return run.judgement().recorded().conditions().reached().counts().getOrDefault(Reached.ROUND, 1L);
     }
 
-    private static long nanos(FaultWindow fault) {
-        return fault.toNanos() - Math.max(0, fault.fromNanos());
+    private static long nanos(FaultSpan fault) {
+        return fault.certain().toNanos() - Math.max(0, fault.certain().fromNanos());
     }
 
-    private static String intent(FaultWindow fault) {
-        return withoutSeed(Objects.requireNonNullElse(fault.intent(), fault.fault()));
+    private static String intent(FaultSpan fault) {
+        return withoutSeed(fault.log().intent());
     }
 
     private static String withoutSeed(String line) {
@@ -102,7 +102,7 @@ public record Digest(
         long length = run.servedUntilNanos() - run.startNanos() + 1;
         for (int i = 0; i < history.size(); i++) {
             long at = history.completedNanos(i) - run.startNanos();
-            if (Tally.isAnswered(history, i) && at >= 0 && at < length) {
+            if (Served.is(history, i) && at >= 0 && at < length) {
                 counts[(int) (at * SLICES / length)]++;
             }
         }

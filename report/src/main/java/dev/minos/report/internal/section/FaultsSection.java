@@ -3,8 +3,8 @@ package dev.minos.report.internal.section;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.Window;
-import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.SharedRecovery;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,10 +12,10 @@ import java.util.Map;
 
 /** What was done to the cluster, and what proves it. */
 final class FaultsSection {
-    private final List<FaultWindow> faults;
+    private final List<FaultSpan> faults;
     private final Map<Integer, Window> windows = new HashMap<>();
 
-    FaultsSection(List<FaultWindow> faults, List<Window> measured) {
+    FaultsSection(List<FaultSpan> faults, List<Window> measured) {
         this.faults = List.copyOf(faults);
         measured.forEach(window -> windows.put(window.id(), window));
     }
@@ -43,18 +43,20 @@ final class FaultsSection {
                 faults.stream().map(this::row).toList());
     }
 
-    private Markup row(FaultWindow fault) {
+    private Markup row(FaultSpan fault) {
         Window held = windows.get(fault.id());
         return Markup.of(
                 "<tr><th scope=\"row\">{}{}{}</th><td class=\"n\">{}</td><td class=\"n\">{}</td><td>{}</td>"
                         + "<td class=\"n\">{}</td><td class=\"n\">{}</td><td>{}</td></tr>",
                 Formats.visible(fault.fault(), 120),
                 intent(fault),
-                fault.trigger() == null
+                fault.log().trigger() == null
                         ? Markup.NONE
-                        : Markup.of("<small>trigger: {}</small>", Formats.visible(fault.trigger(), 160)),
+                        : Markup.of(
+                                "<small>trigger: {}</small>",
+                                Formats.visible(fault.log().trigger(), 160)),
                 Formats.moment(fault.fromNanos()),
-                fault.inForce() ? Formats.duration(fault.toNanos() - fault.fromNanos()) : "–",
+                fault.wasActive() ? Formats.duration(fault.toNanos() - fault.fromNanos()) : "–",
                 ended(fault),
                 held == null ? "–" : Formats.duration(held.recovery().stallNanos()),
                 held == null
@@ -69,25 +71,29 @@ final class FaultsSection {
                 evidence(fault));
     }
 
-    private static Markup intent(FaultWindow fault) {
-        return fault.intent() == null || fault.intent().equals(fault.fault())
+    private static Markup intent(FaultSpan fault) {
+        return fault.log().intent().equals(fault.fault())
                 ? Markup.NONE
-                : Markup.of("<small>scheduled as: {}</small>", Formats.visible(fault.intent(), 120));
+                : Markup.of(
+                        "<small>scheduled as: {}</small>",
+                        Formats.visible(fault.log().intent(), 120));
     }
 
-    private static String ended(FaultWindow fault) {
-        String what = switch (fault.phase()) {
-            case "healed" -> "healed";
-            case "installed" -> "active until the end";
-            case "skipped" -> "skipped";
-            default -> Formats.visible(fault.phase(), 20);
+    private static String ended(FaultSpan fault) {
+        String what = switch (fault.log().phase()) {
+            case HEALED -> "healed";
+            case INSTALLED -> "active until the end";
+            case SKIPPED -> "skipped";
+            case FAILED -> "failed";
         };
-        return fault.reason() == null ? what : what + ": " + Formats.visible(fault.reason(), 200);
+        return fault.log().reason() == null
+                ? what
+                : what + ": " + Formats.visible(fault.log().reason(), 200);
     }
 
-    private static Markup evidence(FaultWindow fault) {
+    private static Markup evidence(FaultSpan fault) {
         List<Markup> lines = new ArrayList<>();
-        fault.evidence().entrySet().stream()
+        fault.log().evidence().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .forEach(e -> lines.add(Markup.of(
                         "<li><b>{}</b> {}</li>", Formats.visible(e.getKey(), 20), Formats.visible(e.getValue(), 300))));

@@ -5,9 +5,9 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.internal.result.DiskFaults;
 import dev.minos.scenario.internal.result.NodeRow;
+import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.verdict.Note;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 
 /** Shows the nodes of a store that stalled, crashed or diverged, and the disk faults of any run that the store failed. */
@@ -15,11 +15,11 @@ public final class NodesSection {
     private NodesSection() {}
 
     public static Markup of(Run run) throws IOException {
-        Path directory = run.directory();
-        if (directory == null || !run.judgement().isStoreFailure()) {
+        RecordedRun recorded = run.recorded();
+        if (recorded == null || !run.judgement().isStoreFailure()) {
             return Markup.NONE;
         }
-        List<NodeRow> rows = NodeRow.areDue(run.judgement()) ? NodeRow.of(directory, run.history()) : List.of();
+        List<NodeRow> rows = NodeRow.areDue(run.judgement()) ? NodeRow.of(recorded, run.history()) : List.of();
         List<Markup> faults = DiskFaults.sentences(run.faults()).stream()
                 .map(text -> Markup.of("<li>{}</li>", Formats.visible(text, 900)))
                 .toList();

@@ -11,8 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the top of a page needs of one run; it does not hold on to the history. */
-public record RunOverview(String anchor, RunInfo info, RunVerdict judgement, Map<String, ModeFigures> figures) {
+/**
+ * What the top of a page needs of one run. It does not hold on to the history.
+ *
+ * @param missedClients the warning for a pass whose faults met no client; otherwise empty
+ */
+public record RunOverview(
+        String anchor, RunInfo info, RunVerdict judgement, Map<String, ModeFigures> figures, String missedClients) {
     public RunOverview {
         figures = Map.copyOf(figures);
     }

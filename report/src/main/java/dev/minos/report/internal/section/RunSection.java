@@ -16,6 +16,7 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.Figures;
+import dev.minos.scenario.internal.result.MissedClients;
 import dev.minos.scenario.internal.result.RunInfo;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -37,15 +38,22 @@ public final class RunSection {
     private final List<ReadStaleness> staleness;
     private final List<String> warnings;
 
-    public RunSection(Run run, Availability availability) throws IOException {
+    public RunSection(Run run) throws IOException {
         warnings = run.warnings();
         this.run = run;
-        this.availability = availability;
+        availability =
+                run.recorded() == null ? Availability.NONE : run.recorded().availability();
         kinds = OperationGroups.of(run);
         staleness = StalenessSection.measure(run);
         traffic = Traffic.of(kinds, run.faults(), run.startNanos(), run.servedUntilNanos());
         overview = new RunOverview(
-                run.anchor(), run.info(), run.judgement(), ModeFigures.of(traffic, staleness, availability));
+                run.anchor(),
+                run.info(),
+                run.judgement(),
+                ModeFigures.of(traffic, staleness, availability),
+                run.judgement().conclusion() == Conclusion.EXPECTED
+                        ? MissedClients.warning(run.faults(), run.info().nodes(), run.history(), run.servedUntilNanos())
+                        : "");
     }
 
     public RunOverview overview() {

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.report.internal.data.RunDirectories;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.internal.record.RunFiles;
 import dev.minos.scenario.internal.result.ModeStatus;
 import dev.minos.scenario.internal.result.RecordedRun;
-import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.io.IOException;
@@ -113,8 +113,9 @@ public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> search
 
     private Entry run(Path run) {
         try {
-            RunInfo info = RunInfo.read(run);
-            RunVerdict judgement = new RecordedRun(run).stored();
+            RecordedRun recorded = new RecordedRun(run);
+            RunInfo info = recorded.info();
+            RunVerdict judgement = recorded.stored();
             JsonNode summary = RunFiles.object(run.resolve(RunDirectories.SUMMARY));
             return new Entry(
                     relative(run),

@@ -16,7 +16,7 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.PackedJson;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -174,13 +174,13 @@ public final class TimelineSection {
         data.put(
                 "faults",
                 run.faults().stream()
-                        .filter(FaultWindow::inForce)
+                        .filter(FaultSpan::wasActive)
                         .map(this::fault)
                         .toList());
         return data;
     }
 
-    private Fault fault(FaultWindow fault) {
+    private Fault fault(FaultSpan fault) {
         return new Fault(micros(fault.fromNanos()), micros(fault.toNanos()), Formats.visible(fault.fault(), 60));
     }
 

@@ -9,7 +9,6 @@ import dev.minos.report.internal.data.Run;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.result.RecordedRun;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,12 +44,12 @@ public record Witnesses(String mode, History history, List<KeyResult> keys) {
         return all;
     }
 
-    private static boolean isOfRegisters(Run run) throws IOException {
-        Path directory = run.directory();
+    private static boolean isOfRegisters(Run run) {
+        RecordedRun recorded = run.recorded();
         try {
-            return directory != null
+            return recorded != null
                     && run.history().size() > 0
-                    && new RecordedRun(directory).workload().kind().isOfRegisters();
+                    && recorded.workload().kind().isOfRegisters();
         } catch (HistoryFormatException workloadIsMissing) {
             return false;
         }

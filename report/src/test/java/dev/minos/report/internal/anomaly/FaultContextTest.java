@@ -8,7 +8,8 @@ import dev.minos.checker.Counterexample.Role;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.report.internal.data.Violation;
-import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.testing.harness.FaultSpans;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,7 @@ final class FaultContextTest {
 
     @Test
     void faultsThatTouchedNeitherTheNodeNorTheWriteAreLeftOut() {
-        FaultWindow elsewhere = fault("slow n3 50ms", 5, 25, List.of("n3>n1", "n1>n3", "n3>n2", "n2>n3"), List.of());
+        FaultSpan elsewhere = fault("slow n3 50ms", 5, 25, List.of("n3>n1", "n1>n3", "n3>n2", "n2>n3"), List.of());
         assertEquals(
                 "The read was served by n2. The newer write had been acknowledged by n1.",
                 cause(onNode("kill n1", 1, 2), elsewhere, onNode("kill n2", 21, 22)));
@@ -60,7 +61,7 @@ final class FaultContextTest {
         assertTrue(cause.contains("“pause n1” and “kill n3”"), cause);
     }
 
-    private static String cause(FaultWindow... faults) {
+    private static String cause(FaultSpan... faults) {
         Map<Integer, Violation.Part> roles = Map.of(
                 WRITE.index(), new Violation.Part(Role.NEWER_STATE, ""),
                 READ.index(), new Violation.Part(Role.STALE_OBSERVATION, ""));
@@ -68,13 +69,12 @@ final class FaultContextTest {
         return new FaultContext(List.of(faults), List.of()).of(READ, List.of(WRITE, READ), violation);
     }
 
-    private static FaultWindow onNode(String line, int from, int to) {
+    private static FaultSpan onNode(String line, int from, int to) {
         return fault(line, from, to, List.of(), List.of(line.substring(line.indexOf(' ') + 1)));
     }
 
-    private static FaultWindow fault(String line, int from, int to, List<String> links, List<String> nodes) {
-        return new FaultWindow(
-                from, line, line, "healed", from * SECOND, to * SECOND, links, nodes, Map.of(), null, null);
+    private static FaultSpan fault(String line, int from, int to, List<String> links, List<String> nodes) {
+        return FaultSpans.active(from, line, from * SECOND, to * SECOND, links, nodes);
     }
 
     private static Operation operation(int index, String f, String node, int second) {

@@ -5,7 +5,7 @@ import static dev.minos.cli.bench.targets.RunFigures.median;
 import dev.minos.cli.bench.targets.Ratio.Target;
 import dev.minos.fault.internal.support.Tools;
 import dev.minos.scenario.internal.file.ScenarioYaml;
-import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.shrink.Replay;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ public final class RunComparison {
         for (int round = 0; round < rounds; round++) {
             ours.add(run(own, "this build", "healthy"));
             if (Tools.find("etcd").isPresent()) {
-                Replay same = Replay.of(new RunDirectory(ours.get(round).out.resolve("latest")));
+                Replay same = Replay.of(new RecordedRun(ours.get(round).out.resolve("latest")));
                 Path file = Files.writeString(directory.resolve("healthy.yaml"), ScenarioYaml.text(same.scenario()));
                 etcd.add(run(own, "etcd", file.toAbsolutePath().toString(), "--system", "etcd"));
             }

@@ -1,11 +1,12 @@
 package dev.minos.cli.bench.targets;
 
+import dev.minos.fault.FaultLog;
 import dev.minos.fault.internal.language.FaultKind;
-import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
-import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.timeline.FaultSpan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,9 +35,9 @@ record RunFigures(List<Double> writeMillis, List<Double> readMillis, List<Double
             histories = files.filter(file -> file.endsWith("history.jsonl")).toList();
         }
         for (Path file : histories) {
-            History history = Histories.read(file);
-            figures.addLatencies(history);
-            figures.addRestarts(history, file.resolveSibling("faults.jsonl"));
+            RecordedRun run = new RecordedRun(file.resolveSibling(""));
+            figures.addLatencies(run.history());
+            figures.addRestarts(run.history(), run.faults());
         }
         return figures;
     }
@@ -51,10 +52,12 @@ record RunFigures(List<Double> writeMillis, List<Double> readMillis, List<Double
         }
     }
 
-    private void addRestarts(History history, Path faults) throws IOException {
-        for (FaultWindow step : FaultWindow.steps(faults)) {
-            if (step.phase().equals("healed") && FaultKind.find(step.fault()).orElse(null) == FaultKind.KILL) {
-                step.nodes().forEach(node -> restartSeconds.add(secondsUntilRead(history, node, step.fromNanos())));
+    private void addRestarts(History history, List<FaultSpan> faults) {
+        for (FaultSpan fault : faults) {
+            if (fault.kind() == FaultKind.KILL && fault.log().phase() == FaultLog.Phase.HEALED) {
+                fault.nodes()
+                        .forEach(node -> restartSeconds.add(
+                                secondsUntilRead(history, node, fault.certain().toNanos())));
             }
         }
     }

@@ -1,6 +1,5 @@
-package dev.minos.scenario.internal.status;
+package dev.minos.scenario.internal.timeline;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.history.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,25 +21,24 @@ public record NodeTrack(String node, List<NodeSpan> spans, List<Commit> commits)
 
     public record Commit(long nanos, long index) {}
 
-    public static List<NodeTrack> of(List<String> nodes, List<JsonNode> samples) {
-        Map<String, List<JsonNode>> byNode = new LinkedHashMap<>();
+    public static List<NodeTrack> of(List<String> nodes, List<StatusSample> samples) {
+        Map<String, List<StatusSample>> byNode = new LinkedHashMap<>();
         nodes.forEach(node -> byNode.put(node, new ArrayList<>()));
-        samples.forEach(sample -> byNode.computeIfAbsent(sample.path("node").asText(), n -> new ArrayList<>())
-                .add(sample));
+        samples.forEach(sample ->
+                byNode.computeIfAbsent(sample.node(), n -> new ArrayList<>()).add(sample));
         // Nodes of a store that reports no commit index are sampled with 0.
-        boolean hasIndex =
-                samples.stream().anyMatch(sample -> sample.path("commit").asLong() > 0);
+        boolean hasIndex = samples.stream().anyMatch(sample -> sample.commit() > 0);
         List<NodeTrack> tracks = new ArrayList<>();
         byNode.forEach((node, its) -> tracks.add(of(node, its, hasIndex)));
         return tracks;
     }
 
-    private static NodeTrack of(String node, List<JsonNode> samples, boolean hasIndex) {
+    private static NodeTrack of(String node, List<StatusSample> samples, boolean hasIndex) {
         List<NodeSpan> spans = new ArrayList<>();
         List<Commit> commits = new ArrayList<>();
         @Nullable NodeSpan open = null;
-        for (JsonNode sample : samples) {
-            NodeSpan now = span(node, sample);
+        for (StatusSample sample : samples) {
+            NodeSpan now = span(sample);
             if (open == null) {
                 open = now;
             } else {
@@ -60,8 +58,8 @@ public record NodeTrack(String node, List<NodeSpan> spans, List<Commit> commits)
                     open = now;
                 }
             }
-            if (hasIndex && sample.has("commit")) {
-                commits.add(new Commit(now.fromNanos(), sample.path("commit").asLong()));
+            if (hasIndex && sample.commit() >= 0) {
+                commits.add(new Commit(now.fromNanos(), sample.commit()));
             }
         }
         if (open != null) {
@@ -70,17 +68,15 @@ public record NodeTrack(String node, List<NodeSpan> spans, List<Commit> commits)
         return new NodeTrack(node, spans, commits);
     }
 
-    private static NodeSpan span(String node, JsonNode sample) {
-        long time = sample.path("time").asLong();
-        boolean down = sample.has("error");
+    private static NodeSpan span(StatusSample status) {
         return new NodeSpan(
-                node,
-                time,
-                time,
-                down ? NodeSpan.DOWN : sample.path("role").asText("unknown"),
-                sample.path("term").asLong(-1),
-                sample.path("leader").textValue(),
-                sample.path("ready").asBoolean(true));
+                status.node(),
+                status.nanos(),
+                status.nanos(),
+                status.role(),
+                status.term(),
+                status.leader(),
+                status.ready());
     }
 
     /**
@@ -110,7 +106,7 @@ public record NodeTrack(String node, List<NodeSpan> spans, List<Commit> commits)
         if (roles.size() > 1) {
             return "Around that time, " + node + " was " + String.join(", then ", roles) + ".";
         }
-        boolean hasRole = !first.role().equals(NodeSpan.DOWN) && !first.role().equals("unknown");
+        boolean hasRole = !first.role().equals(NodeSpan.DOWN) && !first.role().equals(NodeSpan.UNKNOWN);
         return hasRole ? node + " was " + roles.get(0) + "." : "";
     }
 

@@ -3,8 +3,9 @@ package dev.minos.scenario.internal.verdict;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Impact;
-import dev.minos.fault.internal.language.Services;
 import dev.minos.fault.internal.process.GracefulStop;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.Interval;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -12,18 +13,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The faults of a run as the log tells them. Safe for use by many threads. */
-public final class FaultTimeline {
+/**
+ * Follows the fault log while a run goes on. It keeps the spans of the faults, and a sentence for each fault that did not go as
+ * planned. Safe for use by many threads.
+ */
+public final class FaultOutcomes {
     /** The reason in the log for a fault that a person has healed. */
     public static final String BY_HAND = "by hand, on the live page";
 
     private static final int MOST_REMEMBERED = 10;
 
-    private final Map<Integer, Span> spans = new LinkedHashMap<>();
-    /** What was begun and given up; it may have held the cluster up for long. */
-    private final Map<Integer, Span> attempts = new LinkedHashMap<>();
+    private final Map<Integer, FaultSpan> spans = new LinkedHashMap<>();
+
+    /** The times in which a node was missing although no fault had taken it away. */
+    private final List<FaultSpan> absences = new ArrayList<>();
 
     /** What fired each active fault that has a trigger, by its id. */
     private final Map<Integer, String> causes = new HashMap<>();
@@ -34,7 +40,7 @@ public final class FaultTimeline {
     private final List<String> late = new ArrayList<>();
     private final List<String> cutShort = new ArrayList<>();
     /** By the fault's id. */
-    private final Map<Integer, FaultLog.Entry> unhealed = new LinkedHashMap<>();
+    private final Map<Integer, FaultSpan> unhealed = new LinkedHashMap<>();
 
     /** How many were in force and met nothing, and how many were healed after they had met something. */
     private int fruitless;
@@ -42,58 +48,22 @@ public final class FaultTimeline {
     private int fruitful;
     private final boolean forgetful;
 
-    /** When a fault was in force, or on its way; {@code toNanos} is {@link Long#MAX_VALUE} until it is healed. */
-    public record Span(
-            int id, String fault, Impact impact, long fromNanos, long toNanos, List<String> links, List<String> nodes) {
-        public Span(int id, String fault, long fromNanos, long toNanos, List<String> links, List<String> nodes) {
-            this(id, fault, Impact.of(fault), fromNanos, toNanos, links, nodes);
-        }
-
-        /** Of a fault that has been installed: some, like a rolling restart, are over by then. */
-        static Span of(FaultLog.Entry installed) {
-            // Who is added was not there before, and takes nothing away by coming.
-            long from = Impact.of(installed.fault()) == Impact.ADDS_MEMBER ? installed.nanos() : installed.begunNanos();
-            return new Span(
-                    installed.id(), installed.fault(), from, Long.MAX_VALUE, installed.links(), installed.nodes());
-        }
-
-        /** Of a fault that was begun and given up: nobody knows what it took away meanwhile. */
-        static Span attempt(FaultLog.Entry entry) {
-            return new Span(
-                    entry.id(),
-                    entry.fault(),
-                    Impact.MAY_END,
-                    entry.begunNanos(),
-                    entry.nanos(),
-                    entry.links(),
-                    entry.nodes());
-        }
-
-        public Span until(long nanos) {
-            return new Span(id, fault, impact, fromNanos, nanos, links, nodes);
-        }
-
-        /** An isolated node loses the services too, but the other nodes keep them. */
-        boolean hitsAService() {
-            return namesAService(fault);
-        }
-    }
-
-    /** Whether a fault's line, as the files of a run have it, names a service. */
-    public static boolean namesAService(String line) {
-        return line.contains(Services.PREFIX);
-    }
-
     /** @param forgetful whether what has been healed is forgotten, as it must be in a run without end */
-    public FaultTimeline(boolean forgetful) {
+    public FaultOutcomes(boolean forgetful) {
         this.forgetful = forgetful;
     }
 
     public synchronized void add(FaultLog.Entry entry) {
+        FaultSpan fault = spans.merge(entry.id(), FaultSpan.of(entry), FaultSpan::then);
+        if (entry.phase() != FaultLog.Phase.INSTALLED) {
+            causes.remove(entry.id());
+            if (forgetful) {
+                spans.remove(entry.id());
+            }
+        }
         switch (entry.phase()) {
             case INSTALLED -> {
-                spans.put(entry.id(), Span.of(entry));
-                noteForcedStop(entry);
+                noteForcedStop(fault);
                 if (entry.armed() != null && entry.armed().node() != null) {
                     causes.put(
                             entry.id(),
@@ -102,7 +72,6 @@ public final class FaultTimeline {
                 }
             }
             case HEALED -> {
-                end(entry);
                 unhealed.remove(entry.id());
                 fruitful++;
                 if (BY_HAND.equals(entry.reason())) {
@@ -110,39 +79,35 @@ public final class FaultTimeline {
                 }
             }
             case SKIPPED -> {
-                attempted(entry);
                 String on = entry.armed() == null
                         ? ""
                         : "on " + entry.armed().trigger().text() + ": ";
                 add(skipped, "'" + on + entry.intent() + "' did not apply: " + entry.reason());
             }
             case FAILED -> {
-                boolean wasInForce = spans.containsKey(entry.id());
-                end(entry);
-                String sentence = failure(entry);
-                if (!wasInForce) {
-                    attempted(entry);
+                String sentence = failure(fault);
+                if (!fault.wasActive()) {
                     add(unshown, sentence);
                 } else if (entry.evidence().proven()) {
                     // Healed for certain, and failed all the same: it was in force, and met nothing.
                     add(skipped, sentence);
                     fruitless++;
                 } else {
-                    unhealed.put(entry.id(), entry);
+                    unhealed.put(entry.id(), fault);
                 }
             }
         }
     }
 
     /** The node was down, so the span stays. An upgrade takes effect however the old build has ended. */
-    private void noteForcedStop(FaultLog.Entry entry) {
-        String forced = entry.evidence().facts().get(GracefulStop.FORCED);
+    private void noteForcedStop(FaultSpan stop) {
+        String forced = stop.log().evidence().get(GracefulStop.FORCED);
         if (forced == null) {
             return;
         }
-        String sentence = "'" + entry.fault() + "' was not graceful: " + forced;
+        String sentence = "'" + stop.fault() + "' was not graceful: " + forced;
         add(forcedStops, sentence);
-        FaultKind kind = FaultKind.find(entry.fault()).orElse(null);
+        FaultKind kind = stop.kind();
         if (kind != null && kind.withSigkill() != kind) {
             add(skipped, sentence);
         }
@@ -154,53 +119,52 @@ public final class FaultTimeline {
         }
     }
 
-    private void attempted(FaultLog.Entry entry) {
-        if (!forgetful && entry.begunNanos() < entry.nanos()) {
-            attempts.putIfAbsent(entry.id(), Span.attempt(entry));
-        }
-    }
-
-    private void end(FaultLog.Entry entry) {
-        causes.remove(entry.id());
-        if (forgetful) {
-            spans.remove(entry.id());
-            return;
-        }
-        spans.computeIfPresent(entry.id(), (id, span) -> span.until(entry.nanos()));
-        // One that could not be undone at once.
-        attempts.computeIfPresent(entry.id(), (id, span) -> span.until(entry.nanos()));
-    }
-
     /** What is broken at this moment, as one line; null when nothing is. */
     public synchronized @Nullable String inForce() {
         String lines = spans.values().stream()
-                .filter(span -> span.toNanos() == Long.MAX_VALUE)
+                .filter(span -> span.toNanos() == Interval.OPEN)
                 .map(span -> span.fault() + causes.getOrDefault(span.id(), ""))
                 .collect(Collectors.joining(", "));
         return lines.isEmpty() ? null : lines;
     }
 
-    public synchronized List<Span> spans() {
+    /** Returns every fault in the log, as {@link FaultSpan#read} does. */
+    public synchronized List<FaultSpan> all() {
         return List.copyOf(spans.values());
     }
 
-    /** What was begun and given up, as faults of a kind of their own. */
-    public synchronized List<Span> attempts() {
-        return List.copyOf(attempts.values());
+    /** Returns the faults that were active, as the rules on service count them. */
+    public synchronized List<FaultSpan> spans() {
+        return spans.values().stream()
+                .filter(FaultSpan::wasActive)
+                .map(FaultSpan::asDisruption)
+                .toList();
     }
 
-    /** A node is gone that no fault in force has taken away: from when on it was missing nobody knows. */
+    /** Returns the other times that may have held up the cluster: the faults that were given up, and the absences of nodes. */
+    public synchronized List<FaultSpan> attempts() {
+        return Stream.concat(
+                        spans.values().stream()
+                                .filter(fault ->
+                                        !fault.wasActive() && fault.possible().nanos() > 0)
+                                .map(FaultSpan::asDisruption),
+                        absences.stream())
+                .toList();
+    }
+
+    /** Notes that a node is gone although no active fault has taken it away. It may have been missing at any time. */
     public synchronized void loses(String node) {
-        attempts.put(
-                -1 - attempts.size(),
-                new Span(0, "loss of " + node, Impact.MAY_END, 0, Long.MAX_VALUE, List.of(), List.of(node)));
+        noteAbsence(node, new Interval(0, Interval.OPEN), Impact.MAY_END);
     }
 
     /** Notes that a node was down after an excused exit, which may have come after its fault was healed. */
     public synchronized void wasDown(String node, long fromNanos, long toNanos) {
-        attempts.put(
-                -1 - attempts.size(),
-                new Span(0, "exit of " + node, Impact.ENDS, fromNanos, toNanos, List.of(), List.of(node)));
+        noteAbsence(node, new Interval(fromNanos, toNanos), Impact.ENDS);
+    }
+
+    private void noteAbsence(String node, Interval time, Impact impact) {
+        absences.add(FaultSpan.of(0, "absence of " + node, time, List.of(), List.of(node))
+                .actingAs(impact));
     }
 
     /** Notes the steps that were so late that an overlap or an order of the plan did not happen, a clause each. */
@@ -263,13 +227,13 @@ public final class FaultTimeline {
     /** Those that are not explained by these nodes' crashes. A node that cannot start again is the store's failure. */
     public synchronized List<String> unhealedApartFrom(List<String> crashed) {
         return unhealed.values().stream()
-                .filter(entry -> Collections.disjoint(entry.nodes(), crashed)
-                        || !Impact.of(entry.fault()).mayRestartNodes())
-                .map(FaultTimeline::failure)
+                .filter(fault -> Collections.disjoint(fault.nodes(), crashed)
+                        || !fault.impact().mayRestartNodes())
+                .map(FaultOutcomes::failure)
                 .toList();
     }
 
-    private static String failure(FaultLog.Entry entry) {
-        return "'" + entry.fault() + "' failed: " + entry.reason();
+    private static String failure(FaultSpan fault) {
+        return "'" + fault.fault() + "' failed: " + fault.log().reason();
     }
 }

@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.status;
+package dev.minos.scenario.internal.timeline;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +12,11 @@ public record NodeSpan(
         @Nullable String leader,
         boolean ready) {
     public static final String DOWN = "down";
+    public static final String LEADER = "leader";
+
+    /** The role of a node whose store reports none. */
+    public static final String UNKNOWN = "unknown";
+
     /** The role between two samples that disagree, of which either may hold. */
     public static final String CHANGING = "changing";
 
@@ -20,12 +25,12 @@ public record NodeSpan(
     }
 
     public boolean leads() {
-        return role.equals("leader");
+        return role.equals(LEADER);
     }
 
     /** Such as {@code a follower in term 7}. */
     String text() {
-        String what = role.equals(DOWN) ? "unresponsive" : role.equals("unknown") ? "running" : "a " + role;
+        String what = role.equals(DOWN) ? "unresponsive" : role.equals(UNKNOWN) ? "running" : "a " + role;
         return (leads() ? "the leader" : what) + termAfter(" in term ");
     }
 

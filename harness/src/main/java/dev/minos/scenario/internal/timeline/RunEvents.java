@@ -1,9 +1,9 @@
-package dev.minos.scenario.internal.result;
+package dev.minos.scenario.internal.timeline;
 
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.SnapshotReceipts;
 import dev.minos.fault.internal.process.GracefulStop;
-import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.record.RunFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +20,8 @@ import java.util.TreeSet;
  * @param templates the rare log lines, with numbers and addresses masked
  */
 public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> templates) {
+    public static final RunEvents NONE = new RunEvents(List.of(), List.of(), Set.of());
+
     public static final String FILE = "events.jsonl";
     public static final String TEMPLATES = "log-templates.json";
     public static final String CALLS = "file-calls.json";
@@ -56,11 +58,11 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
     }
 
     /** Absent files read as empty. */
-    public static RunEvents read(Path run) throws IOException {
+    static RunEvents read(Path run, List<FaultSpan> faults) throws IOException {
         List<Event> events = events(run.resolve(FILE));
         List<Strike> strikes = new ArrayList<>();
-        for (FaultWindow fault : FaultWindow.steps(new RunDirectory(run).faults())) {
-            if (fault.phase().equals("installed")) {
+        for (FaultSpan fault : faults) {
+            if (fault.wasActive()) {
                 long nanos = fault.fromNanos();
                 Set<String> during = new TreeSet<>();
                 events.stream()
@@ -68,7 +70,10 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
                                 && nanos < Math.max(event.toNanos(), event.fromNanos() + SHORTEST_NANOS))
                         .forEach(event -> during.add(event.kind()));
                 strikes.add(new Strike(
-                        fault.id(), fault.fault(), during, fault.evidence().containsKey(GracefulStop.FORCED)));
+                        fault.id(),
+                        fault.fault(),
+                        during,
+                        fault.log().evidence().containsKey(GracefulStop.FORCED)));
             }
         }
         Set<String> templates = new TreeSet<>();
@@ -76,7 +81,7 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
         return new RunEvents(events, strikes, templates);
     }
 
-    static List<Event> events(Path file) throws IOException {
+    private static List<Event> events(Path file) throws IOException {
         List<Event> events = new ArrayList<>();
         Map<List<String>, Integer> open = new HashMap<>();
         RunFiles.lines(file, line -> {

@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.result;
+package dev.minos.scenario.internal.record;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -69,6 +69,8 @@ public final class RunFiles {
                     if (reader.readLine() != null) {
                         throw notJson(file, number, e);
                     }
+                } catch (IllegalArgumentException e) {
+                    throw new HistoryFormatException(file.toString(), number, String.valueOf(e.getMessage()));
                 }
             }
         }
@@ -80,7 +82,7 @@ public final class RunFiles {
     }
 
     /** Absent fields are zero or empty. Throws {@link IllegalArgumentException} if a field has another type. */
-    static <T extends Record> T record(JsonNode fields, Class<T> type) {
+    public static <T extends Record> T record(JsonNode fields, Class<T> type) {
         try {
             return Mapper.JSON.treeToValue(
                     fields.isMissingNode() || fields.isNull() ? Mapper.JSON.createObjectNode() : fields, type);
@@ -109,7 +111,7 @@ public final class RunFiles {
     }
 
     /** Jackson has this and the next method only since 2.19, and a user's project may choose an older version. */
-    static Stream<JsonNode> values(JsonNode array) {
+    public static Stream<JsonNode> values(JsonNode array) {
         return StreamSupport.stream(array.spliterator(), false);
     }
 

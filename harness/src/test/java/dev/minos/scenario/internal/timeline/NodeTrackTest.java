@@ -1,28 +1,21 @@
-package dev.minos.scenario.internal.status;
+package dev.minos.scenario.internal.timeline;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class NodeTrackTest {
-    private static JsonNode sample(long time, long commit) {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("time", time)
-                .put("node", "n1")
-                .put("commit", commit);
+    private static StatusSample sample(long time, long commit) {
+        return new StatusSample("n1", time, NodeSpan.UNKNOWN, 0, null, commit, 0, true, null);
     }
 
-    private static List<NodeTrack.Commit> commits(JsonNode... samples) {
+    private static List<NodeTrack.Commit> commits(StatusSample... samples) {
         return NodeTrack.of(List.of("n1"), List.of(samples)).get(0).commits();
     }
 
-    private static JsonNode role(long time, String role, long term) {
-        return ((ObjectNode) sample(time, 0)).put("role", role).put("term", term);
+    private static StatusSample role(long time, String role, long term) {
+        return new StatusSample("n1", time, role, term, null, 0, 0, true, null);
     }
 
     @Test

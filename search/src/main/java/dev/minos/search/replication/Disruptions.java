@@ -1,71 +1,62 @@
 package dev.minos.search.replication;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.internal.language.Impact;
 import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
-import dev.minos.scenario.internal.record.RunDirectory;
-import dev.minos.scenario.internal.result.FaultWindow;
-import dev.minos.scenario.internal.result.RunEvents;
-import dev.minos.scenario.internal.result.RunFiles;
-import java.io.IOException;
+import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.timeline.RunEvents;
+import dev.minos.scenario.internal.timeline.Timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The faults and the changes of the leader in one run, from which {@link Situation}s are recognized. */
-public record Timeline(List<Disruption> disruptions, List<RunEvents.Event> events) {
-    /** A run without a leader's status or without faults has an empty timeline. */
-    public static Timeline read(RunResult run, RunEvents events) throws IOException {
-        RunDirectory directory = new RunDirectory(run.directory());
-        List<FaultWindow> faults = FaultWindow.read(directory.faults(), Long.MAX_VALUE);
+public record Disruptions(List<Disruption> disruptions, List<RunEvents.Event> events) {
+    /** A run without a leader's status or without faults has no disruptions. */
+    public static Disruptions of(RunResult run, Timeline timeline) {
         long firstNanos =
-                faults.stream().mapToLong(FaultWindow::fromNanos).min().orElse(0);
-        Set<String> nodes = new TreeSet<>();
-        List<String> leaders = new ArrayList<>(List.of(""));
-        for (JsonNode status : RunFiles.lines(directory.status())) {
-            nodes.add(status.path("node").asText());
-            if (status.path("role").asText().equals("leader")
-                    && status.path("time").asLong() < firstNanos) {
-                leaders.add(status.path("node").asText());
-            }
-        }
+                timeline.faults().stream().mapToLong(FaultSpan::fromNanos).min().orElse(0);
         Set<Integer> served = run.windows().stream()
                 .filter(window ->
                         Stream.ofNullable(window.traffic().get(Workload.WRITE)).anyMatch(writes -> writes.oks() > 0))
                 .map(Window::id)
                 .collect(Collectors.toSet());
-        return of(List.copyOf(nodes), leaders.get(leaders.size() - 1), faults, served, events.events());
+        return of(
+                timeline.nodes(),
+                timeline.leaderAt(firstNanos - 1).orElse(""),
+                timeline.faults(),
+                served,
+                timeline.events().events());
     }
 
     /** @param served the ids of the faults under which a write was acknowledged */
-    static Timeline of(
+    static Disruptions of(
             List<String> nodes,
             String firstLeader,
-            List<FaultWindow> faults,
+            List<FaultSpan> faults,
             Set<Integer> served,
             List<RunEvents.Event> events) {
-        Timeline bare = new Timeline(List.of(), events);
+        Disruptions bare = new Disruptions(List.of(), events);
         List<Disruption> disruptions = new ArrayList<>();
-        for (FaultWindow fault : faults) {
-            Impact impact = Impact.of(fault.fault());
-            if (nodes.size() >= 3 && fault.inForce() && (impact.stopsNodes() || impact.silencesLinks())) {
+        for (FaultSpan fault : faults) {
+            Impact impact = fault.impact();
+            if (nodes.size() >= 3 && fault.wasActive() && (impact.stopsNodes() || impact.silencesLinks())) {
                 String leader =
                         bare.elected(Long.MIN_VALUE, fault.fromNanos()).reduce(firstLeader, (old, next) -> next);
                 List<String> successors = bare.elected(fault.fromNanos(), fault.toNanos())
                         .filter(node -> !node.equals(leader))
                         .toList();
-                disruptions.add(new Disruption(fault, nodes, leader, successors, served.contains(fault.id())));
+                disruptions.add(
+                        new Disruption(fault, fault.alone(nodes), leader, successors, served.contains(fault.id())));
             }
         }
-        return new Timeline(disruptions, events);
+        return new Disruptions(disruptions, events);
     }
 
     /** Returns the names of the situations that the run has reached. */
