@@ -40,6 +40,9 @@ public record ModeResult(
         Subject subject,
         @Nullable StalenessBound bound,
         List<Check> claims) {
+    /** The detail that names the anomalies found in a mode whose level allows them. */
+    public static final String ALLOWED_ANOMALIES = "allowed";
+
     public ModeResult {
         claims = List.copyOf(claims);
         violations = List.copyOf(violations);

@@ -1,5 +1,6 @@
 package dev.minos.scenario;
 
+import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Transaction;
 import java.time.Duration;
@@ -192,5 +193,10 @@ public record Workload(
             scaled.add(group.withClients(Math.max(1, Math.round((float) group.clients() * number / all))));
         }
         return withGroups(scaled);
+    }
+
+    /** Returns what the system claims for a read mode. */
+    public Guarantee guarantee(String mode) {
+        return ReadMode.named(systemModes, mode).map(ReadMode::guarantee).orElse(Guarantee.NONE);
     }
 }

@@ -159,7 +159,7 @@ final class Matrix {
     }
 
     private static String allowed(ModeResult mode) {
-        List<String> names = mode.details().getOrDefault(ModeStatus.ALLOWED_ANOMALIES, List.of());
+        List<String> names = mode.details().getOrDefault(ModeResult.ALLOWED_ANOMALIES, List.of());
         return names.isEmpty() ? "" : " with " + first(names);
     }
 

@@ -5,6 +5,7 @@ import dev.minos.history.Values;
 import dev.minos.history.internal.edn.ValueText;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -98,5 +99,10 @@ public final class Phrases {
     /** The text as the beginning of a sentence. */
     public static String capitalized(String text) {
         return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+
+    /** Returns a moment or a duration of a run with one decimal, such as "12.3 s". */
+    public static String seconds(long nanos) {
+        return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
     }
 }

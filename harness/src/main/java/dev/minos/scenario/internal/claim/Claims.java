@@ -21,7 +21,6 @@ import dev.minos.scenario.internal.promise.FailedChanges;
 import dev.minos.scenario.internal.verdict.AnomalyKind;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.Thrown;
-import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.system.Guarantee;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -83,7 +82,7 @@ public final class Claims {
             return checks.stream().filter(Checks::hasFailed).toList();
         }
         add(Checks.WRITTEN_VALUES, () -> writtenValues(own));
-        Guarantee claim = WorkloadCheck.claim(workload, mode);
+        Guarantee claim = workload.guarantee(mode);
         Supplier<CheckResult> check = switch (claim) {
             // The final reads check that replicas converge.
             case NONE, EVENTUAL -> null;
@@ -270,10 +269,10 @@ public final class Claims {
             return null;
         }
         String missed = "missed the acknowledged " + ValueText.ofWrite(lacks.get(0));
-        if (WorkloadCheck.claim(workload, mode).impliesLinearizability()) {
+        if (workload.guarantee(mode).impliesLinearizability()) {
             return missed + ", which violates linearizability";
         }
-        if (WorkloadCheck.claim(workload, mode) == Guarantee.READ_AFTER_WRITE) {
+        if (workload.guarantee(mode) == Guarantee.READ_AFTER_WRITE) {
             return missed + ", which violates read-after-write";
         }
         Duration bound = workload.stalenessBound(mode);

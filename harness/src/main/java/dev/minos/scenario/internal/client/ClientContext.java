@@ -6,13 +6,12 @@ import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.history.Recorder;
 import dev.minos.scenario.Workload;
-import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.internal.baseline.Baseline;
 import dev.minos.scenario.internal.baseline.ServiceTally;
 import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.scenario.internal.verdict.RunPolicy;
-import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
+import dev.minos.scenario.internal.workload.BuiltInRun;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
@@ -31,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the clients of one run share, with the parts that only the harness uses. The final checks add their reads. */
-public abstract class ClientContext implements WorkloadRun {
+public abstract class ClientContext implements BuiltInRun {
     /** Of the keys with which the final checks test that writes are accepted. They are in no history. */
     public static final String PROBE_PREFIX = "final-";
 
@@ -113,7 +112,7 @@ public abstract class ClientContext implements WorkloadRun {
     }
 
     public Guarantee guarantee(String mode) {
-        return WorkloadCheck.claim(workload, mode);
+        return workload.guarantee(mode);
     }
 
     /** The workload's read modes, the strongest first. If it has none, the system's strongest. */
@@ -142,6 +141,7 @@ public abstract class ClientContext implements WorkloadRun {
         return healthy;
     }
 
+    @Override
     public RunPolicy policy() {
         return policy;
     }
@@ -157,7 +157,7 @@ public abstract class ClientContext implements WorkloadRun {
         disturbedNanos = otherReads.now();
     }
 
-    /** When a fault last began or ended; negative if none has. */
+    @Override
     public long disturbedNanos() {
         return disturbedNanos;
     }
@@ -233,7 +233,7 @@ public abstract class ClientContext implements WorkloadRun {
         machine = load;
     }
 
-    /** Whether a wait that began at this {@link System#nanoTime} has lasted its time. */
+    @Override
     public boolean isOver(long sinceNanos, Duration patience) {
         return machine.left(Duration.ofNanos(System.nanoTime() - sinceNanos), patience)
                         .compareTo(Duration.ZERO)

@@ -12,9 +12,7 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Window;
-import dev.minos.scenario.internal.client.Pace;
 import dev.minos.scenario.internal.file.Suite;
-import dev.minos.scenario.internal.record.AtomicFiles;
 import dev.minos.scenario.internal.record.RunConditions;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.record.RunFiles;
@@ -22,10 +20,7 @@ import dev.minos.scenario.internal.record.Saturation;
 import dev.minos.scenario.internal.result.DiskFaults;
 import dev.minos.scenario.internal.result.Figures;
 import dev.minos.scenario.internal.result.NotesJson;
-import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
-import dev.minos.system.SystemUnderTest;
-import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,21 +31,6 @@ public final class RunJson {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private RunJson() {}
-
-    /**
-     * {@code run.json}; written when the run is made, when its clients start, and when it has ended.
-     *
-     * @param begunNanos when clients started, on the run's clock; 0 before that
-     * @param endedNanos when they were told to stop; 0 before that
-     * @param millis how long it took; 0 before its end
-     */
-    public static void describe(
-            RunFacts run, SystemUnderTest system, Pace pace, long begunNanos, long endedNanos, long millis)
-            throws IOException {
-        RunInfo.Times times = new RunInfo.Times(run.started(), begunNanos, endedNanos, millis);
-        AtomicFiles.write(
-                run.directory().run(), pretty(RunInfo.toJson(run.scenario(), run.origin(), system, times, pace)));
-    }
 
     /** {@code verdict.json}. */
     public static String verdict(RunResult result) {

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.result;
 
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.FileStep;
@@ -45,7 +46,7 @@ public final class DiskFaults {
                 .orElse(null);
         List<String> struck = faults.stream()
                 .filter(fault -> fault.equals(power) || fault.log().evidence().containsKey(FileStep.EVIDENCE))
-                .map(fault -> "At " + NodeRow.time(fault.fromNanos()) + ", " + String.join(", ", fault.nodes()) + " "
+                .map(fault -> "At " + Phrases.seconds(fault.fromNanos()) + ", " + String.join(", ", fault.nodes()) + " "
                         + effect(fault) + details(fault) + ".")
                 .toList();
         List<String> sentences =

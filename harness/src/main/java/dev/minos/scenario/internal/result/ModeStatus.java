@@ -5,7 +5,6 @@ import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.record.WriteModeResult;
 import dev.minos.scenario.internal.verdict.Checks;
-import dev.minos.scenario.internal.verdict.WorkloadCheck;
 
 /**
  * A mode's result as the terminal, JUnit XML and every page name it. JSON files keep their own values.
@@ -13,8 +12,6 @@ import dev.minos.scenario.internal.verdict.WorkloadCheck;
  * @param label such as {@code linearizable}, {@code holds}, {@code stale reads} or {@code not serializable}
  */
 public record ModeStatus(String label, Kind kind) {
-    /** The detail that names the anomalies found in a mode whose level allows them. */
-    public static final String ALLOWED_ANOMALIES = WorkloadCheck.ALLOWED_ANOMALIES;
 
     /** How the result relates to the expectation, the most important first. Only the first two are failures. */
     public enum Kind {

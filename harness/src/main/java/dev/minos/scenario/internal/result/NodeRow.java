@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.result;
 
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.scenario.internal.record.Clause;
@@ -18,7 +19,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -59,14 +59,15 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
         Map<String, String> outages = new HashMap<>();
         for (StatusSample sample : timeline.statuses()) {
             if (sample.error() != null || !sample.ready()) {
-                outages.putIfAbsent(sample.node(), "not ready since " + time(sample.nanos()));
+                outages.putIfAbsent(sample.node(), "not ready since " + Phrases.seconds(sample.nanos()));
             } else {
                 outages.remove(sample.node());
             }
         }
         timeline.crashes()
                 .forEach(crash -> outages.put(
-                        crash.node(), "exited with code " + crash.exitCode() + " at " + time(crash.nanos())));
+                        crash.node(),
+                        "exited with code " + crash.exitCode() + " at " + Phrases.seconds(crash.nanos())));
         List<String> nodes = run.info().nodes();
         LogExcerpts logs = new LogExcerpts(run.files().nodes(), nodes);
         boolean namesLeaders = last.values().stream().anyMatch(sample -> sample.leader() != null);
@@ -143,7 +144,8 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
         Stream<String> failing() {
             return latest.entrySet().stream()
                     .map(kind -> "0 of " + kind.getValue().size() + " " + quoted(kind.getKey()) + " ok since "
-                            + time(history.invokedNanos(kind.getValue().get(0))));
+                            + Phrases.seconds(
+                                    history.invokedNanos(kind.getValue().get(0))));
         }
 
         List<String> error() {
@@ -157,7 +159,7 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
                         int last = same.get(same.size() - 1);
                         return (latest.isEmpty() ? "(earlier) " : "")
                                 + counted(same.size(), String.valueOf(history.error(last))) + " (last at "
-                                + time(history.invokedNanos(last)) + ")";
+                                + Phrases.seconds(history.invokedNanos(last)) + ")";
                     })
                     .toList();
         }
@@ -169,10 +171,6 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
 
     private static String quoted(String text) {
         return LogTemplates.printable(text, QUOTED);
-    }
-
-    static String time(long nanos) {
-        return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
     }
 
     List<String> lines() {

@@ -1,10 +1,7 @@
 package dev.minos.scenario.internal.result;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.fault.internal.support.Durations;
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.Expectation;
@@ -12,27 +9,22 @@ import dev.minos.scenario.Load;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.RunResult;
-import dev.minos.scenario.Scenario;
 import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.scenario.internal.client.Pace;
 import dev.minos.scenario.internal.file.WorkloadReader;
-import dev.minos.scenario.internal.record.MinosVersion;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.record.RunFiles;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
 import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
-import dev.minos.system.SystemUnderTest;
 import dev.minos.yaml.FileMistakeException;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -42,7 +34,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -77,9 +68,6 @@ public record RunInfo(
 
     /** A read mode in the words of the file, which this release may not know. */
     public record DeclaredMode(String name, String guarantee, String role, boolean isBounded) {}
-
-    /** Each number is 0 until the run has come that far. */
-    public record Times(Instant started, long begunNanos, long endedNanos, long millis) {}
 
     public RunInfo {
         nodes = List.copyOf(nodes);
@@ -243,62 +231,6 @@ public record RunInfo(
             modes.add(new ReadMode(mode.path("name").asText(), claim, role, bound));
         }
         return modes.isEmpty() ? ReadMode.STANDARD : modes;
-    }
-
-    /** The contents of the file. */
-    public static ObjectNode toJson(
-            Scenario scenario, RunOrigin origin, SystemUnderTest system, Times times, Pace pace) {
-        ObjectNode root = JsonNodeFactory.instance.objectNode();
-        root.put("scenario", scenario.name())
-                .put("description", scenario.description())
-                .put("suite", origin.suite())
-                .put("seed", origin.seed())
-                .put("system", system.name())
-                .put("workload", scenario.workload().kind().word())
-                .put("clients", scenario.workload().clients())
-                .put("network", system.networkKind())
-                .put("started", times.started().toString())
-                .put("begun", times.begunNanos())
-                .put("ended", times.endedNanos())
-                .put("millis", times.millis());
-        system.nodes().forEach(root.putArray("nodes")::add);
-        scenario.workload().modes().forEach(root.putArray("modes")::add);
-        ObjectNode expectations = root.putObject("expectations");
-        scenario.expectations().forEach((mode, expectation) -> expectations.put(mode, expectation.text()));
-        root.put("rounds", scenario.rounds())
-                .put("symptom", scenario.symptom())
-                .put("directory", System.getProperty("user.dir"));
-        addWorkload(root, scenario.workload());
-        if (times.endedNanos() > 0) {
-            int percent = pace.meanPercent();
-            ArrayNode rates = root.put("loadPercent", percent).putArray("rates");
-            scenario.workload().groups().forEach(group -> rates.add(Pace.rate(group.rate(), percent)));
-        }
-        scenario.nodeOptions().keySet().stream().sorted().forEach(root.putArray("nodeOptions")::add);
-        root.put("java", Runtime.version().toString())
-                .put("version", MinosVersion.current())
-                .put("command", origin.command());
-        return root;
-    }
-
-    /** What a later check needs to ask the workload's checker the same questions. */
-    private static void addWorkload(ObjectNode root, Workload workload) {
-        root.put("keys", workload.keys());
-        new TreeMap<>(workload.kind().settings()).forEach(root.putObject("settings")::put);
-        workload.levels().forEach(root.putObject("levels")::put);
-        workload.maxStaleness()
-                .forEach(
-                        (mode, bound) -> root.withObjectProperty("maxStaleness").put(mode, Durations.text(bound)));
-        ArrayNode modes = root.putArray("readModes");
-        for (ReadMode mode : workload.systemModes()) {
-            ObjectNode json = modes.addObject()
-                    .put("name", mode.name())
-                    .put("guarantee", mode.guarantee().text())
-                    .put("role", mode.role().text());
-            if (mode.maxStaleness() != null) {
-                json.put("maxStaleness", Durations.text(mode.maxStaleness()));
-            }
-        }
     }
 
     /** Where the mode's staleness bound comes from, if it has one. */

@@ -196,7 +196,7 @@ public final class ScenarioRun {
         if (facts.policy().refusesUnfitFaults()) {
             requireBearable(system.cluster());
         }
-        RunJson.describe(facts, system, state.pace(), 0, 0, 0);
+        RunDescription.write(facts, system, state.pace(), 0, 0, 0);
         return new RunPart(facts, system, state);
     }
 
@@ -220,7 +220,7 @@ public final class ScenarioRun {
                 earlier,
                 source.map(one -> one.figures(history)).orElse(Map.of()),
                 execution.reached(facts.scenario().workload().kind(), history));
-        written(() -> RunJson.describe(
+        written(() -> RunDescription.write(
                 facts,
                 system,
                 state.pace(),

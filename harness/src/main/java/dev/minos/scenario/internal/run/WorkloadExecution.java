@@ -18,7 +18,6 @@ import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.finals.FinalChecks;
 import dev.minos.scenario.internal.finals.RunContext;
 import dev.minos.scenario.internal.output.RunFacts;
-import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.reach.Conditions;
 import dev.minos.scenario.internal.reach.KeyOutages;
 import dev.minos.scenario.internal.record.AtomicFiles;
@@ -158,7 +157,7 @@ final class WorkloadExecution implements AutoCloseable {
     long begin() throws IOException {
         state.begin();
         begunNanos = run.clock().getAsLong();
-        RunJson.describe(run, system, state.pace(), begunNanos, 0, 0);
+        RunDescription.write(run, system, state.pace(), begunNanos, 0, 0);
         return begunNanos;
     }
 

@@ -15,8 +15,6 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.system.Guarantee;
-import dev.minos.system.ReadMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -35,23 +33,13 @@ public final class WorkloadCheck {
     /** A checker may overrun its timeout by the timeout itself plus this, for instance to minimise a counterexample. */
     private static final Duration GRACE = Duration.ofSeconds(30);
 
-    /** The detail that names the anomalies found in a mode whose level allows them. */
-    public static final String ALLOWED_ANOMALIES = "allowed";
-
     private WorkloadCheck() {}
 
     /** What a workload's checker is asked about one mode. A workload knows what it recorded, so there is no other reading. */
     public static CheckContext context(Workload workload, String mode, CheckOptions options) {
         // The workload also says by itself whether anything was observed.
         CheckOptions known = options.ignoring(Doubt.Kind.ofReading()).ignoring(Doubt.Kind.NOTHING_OBSERVED);
-        return new CheckContext(mode, workload.levels().get(mode), claim(workload, mode), workload.keys(), known);
-    }
-
-    /** What the system claims for a mode. */
-    public static Guarantee claim(Workload workload, String mode) {
-        return ReadMode.named(workload.systemModes(), mode)
-                .map(ReadMode::guarantee)
-                .orElse(Guarantee.NONE);
+        return new CheckContext(mode, workload.levels().get(mode), workload.guarantee(mode), workload.keys(), known);
     }
 
     /** The checker's result, or unknown. */

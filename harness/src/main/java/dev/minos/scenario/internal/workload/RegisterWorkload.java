@@ -10,7 +10,6 @@ import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.WorkloadProvider;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.WorkloadState;
-import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.state.OpaqueState;
 import dev.minos.scenario.internal.state.RegisterState;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
@@ -62,7 +61,7 @@ public final class RegisterWorkload implements WorkloadProvider, Range.Declared 
         String contested = "k" + run.workload().keys();
         AtomicReference<String> latest = new AtomicReference<>("");
         KeysAtRisk atRisk = new KeysAtRisk(
-                run instanceof ClientContext context && context.policy().adaptsTraffic()
+                run instanceof BuiltInRun context && context.policy().adaptsTraffic()
                         ? context::disturbedNanos
                         : () -> -1);
         return session -> client(run, session, keys, atRisk, new RacingClient(session, contested, latest));

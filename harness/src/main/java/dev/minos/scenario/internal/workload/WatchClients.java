@@ -3,7 +3,6 @@ package dev.minos.scenario.internal.workload;
 import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadRun;
-import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.workload.access.Retries;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class WatchClients implements WorkloadClients {
     private static final String END = "end";
 
-    private final ClientContext run;
+    private final BuiltInRun run;
     private final int stickyPercent;
     private final boolean checksSilence;
     private final List<Watcher> watchers = new ArrayList<>();
@@ -24,7 +23,7 @@ final class WatchClients implements WorkloadClients {
     private long lastVersion;
 
     WatchClients(WorkloadRun run, int stickyPercent, boolean checksSilence) {
-        this.run = (ClientContext) run;
+        this.run = (BuiltInRun) run;
         this.stickyPercent = stickyPercent;
         this.checksSilence = checksSilence;
     }

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.workload.txn;
 
+import dev.minos.checker.txn.internal.observe.Read;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -11,7 +12,6 @@ import dev.minos.scenario.WorkloadState;
 import dev.minos.scenario.internal.state.Recorded;
 import dev.minos.scenario.internal.state.Sum;
 import dev.minos.scenario.internal.verdict.LossProof;
-import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.system.Request;
 import dev.minos.system.Transaction;
 import java.util.LinkedHashMap;
@@ -99,7 +99,7 @@ final class BankState implements WorkloadState {
     }
 
     private boolean mayLoseUpdates(Operation opening) {
-        return !workload.kind().isRequiredBy(WorkloadCheck.claim(workload, String.valueOf(opening.mode())));
+        return !workload.kind().isRequiredBy(workload.guarantee(String.valueOf(opening.mode())));
     }
 
     private Sum sum(String account) {

@@ -9,9 +9,9 @@ import dev.minos.checker.txn.TransactionModel;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.CheckContext;
+import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadProvider;
-import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.system.internal.spi.Range;
 import dev.minos.yaml.YamlMap;
 import java.time.Duration;
@@ -85,7 +85,7 @@ public final class IsolationWorkload {
             return result;
         }
         IsolationResult stricter = Isolation.check(own, model, List.of(IsolationLevel.SERIALIZABLE), timeout);
-        return result.withDetail(WorkloadCheck.ALLOWED_ANOMALIES, stricter.anomalyTypes());
+        return result.withDetail(ModeResult.ALLOWED_ANOMALIES, stricter.anomalyTypes());
     }
 
     /** The scenario's level, or else the system's claim, or else the strongest. */
