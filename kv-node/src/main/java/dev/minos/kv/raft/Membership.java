@@ -3,6 +3,7 @@ package dev.minos.kv.raft;
 import dev.minos.kv.cluster.ChangeRejectedException;
 import dev.minos.kv.cluster.Disks;
 import dev.minos.kv.cluster.HandedOverException;
+import dev.minos.kv.cluster.InvalidChangeException;
 import dev.minos.kv.cluster.JoinStatus;
 import dev.minos.kv.cluster.Removal;
 import dev.minos.kv.raft.group.Conf;
@@ -75,19 +76,6 @@ public final class Membership {
         this.server = server;
         this.division = division;
         this.callIds = callIds;
-    }
-
-    /** A change that is invalid for the current members. */
-    public static final class RefusedException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        public RefusedException(String message) {
-            super(message);
-        }
-    }
-
-    public static String ofAnotherCluster(String id) {
-        return id + " has data of another cluster; restart it with an empty directory and --join";
     }
 
     /**
@@ -219,7 +207,7 @@ public final class Membership {
         if (!isAlone && !Objects.equals(from.getDataStreamAddress(), to.getDataStreamAddress())) {
             try {
                 joins.verifyHttp(to.getId().toString(), Peer.address(to.getDataStreamAddress()), http);
-            } catch (IOException | RefusedException e) {
+            } catch (IOException | InvalidChangeException e) {
                 return refused(to.getId() + " keeps its addresses: " + e.getMessage());
             }
         }
@@ -436,6 +424,6 @@ public final class Membership {
     }
 
     private static <T> CompletableFuture<T> refused(String why) {
-        return CompletableFuture.failedFuture(new RefusedException(why));
+        return CompletableFuture.failedFuture(new InvalidChangeException(why));
     }
 }

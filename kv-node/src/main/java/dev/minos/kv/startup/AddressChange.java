@@ -3,10 +3,10 @@ package dev.minos.kv.startup;
 import dev.minos.kv.KvNode;
 import dev.minos.kv.NodeConfig;
 import dev.minos.kv.cluster.ClusterIdentity;
+import dev.minos.kv.cluster.InvalidChangeException;
 import dev.minos.kv.http.PeerHttp;
 import dev.minos.kv.http.StatusProbe;
 import dev.minos.kv.raft.KvGroup;
-import dev.minos.kv.raft.Membership;
 import dev.minos.kv.raft.Peer;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.raft.group.PeerAddresses;
@@ -75,7 +75,7 @@ public record AddressChange(NodeConfig config, DataDirectory data, PeerHttp peer
                     data.recordAddresses(current());
                     break;
                 }
-            } catch (Membership.RefusedException e) {
+            } catch (InvalidChangeException e) {
                 reason = String.valueOf(e.getMessage());
                 refusals++;
             }
@@ -107,7 +107,7 @@ public record AddressChange(NodeConfig config, DataDirectory data, PeerHttp peer
                     .add(self.as(Peer.Part.ACQUAINTANCE), new StatusProbe(peers))
                     .join());
         } catch (CompletionException e) {
-            if (e.getCause() instanceof Membership.RefusedException refused) {
+            if (e.getCause() instanceof InvalidChangeException refused) {
                 throw refused;
             }
             return false;
@@ -143,7 +143,7 @@ public record AddressChange(NodeConfig config, DataDirectory data, PeerHttp peer
             }
             HttpResponse<String> reply = Joining.ask(peers, address, self, data.groups());
             if (reply.statusCode() == 409 && !reply.body().contains("\"error\":\"busy\"")) {
-                throw new Membership.RefusedException(reply.body());
+                throw new InvalidChangeException(reply.body());
             }
             return reply.statusCode() == 200;
         } catch (IOException | CompletionException unreachable) {

@@ -2,6 +2,7 @@ package dev.minos.kv.http.handler;
 
 import dev.minos.kv.cluster.ChangeRejectedException;
 import dev.minos.kv.cluster.HandedOverException;
+import dev.minos.kv.cluster.InvalidChangeException;
 import dev.minos.kv.cluster.Removal;
 import dev.minos.kv.http.IdentityHandler;
 import dev.minos.kv.http.PeerHttp;
@@ -218,7 +219,7 @@ record MembershipHandler(
                         return CompletableFuture.<Void>completedFuture(null);
                     }
                     if (failure instanceof GroupRefusedException
-                            || failure instanceof Membership.RefusedException
+                            || failure instanceof InvalidChangeException
                             || isFailedJoin(failure)
                             || System.nanoTime() - deadline > 0) {
                         return CompletableFuture.<Void>failedFuture(failure);
@@ -305,7 +306,7 @@ record MembershipHandler(
     private static boolean isDefinite(Throwable failure) {
         return failure instanceof NotLeadingException
                 || failure instanceof GroupRefusedException
-                || failure instanceof Membership.RefusedException
+                || failure instanceof InvalidChangeException
                 || isFailedJoin(failure)
                 || isBusy(failure);
     }
@@ -320,7 +321,7 @@ record MembershipHandler(
         } else if (failure instanceof GroupRefusedException refused) {
             Replies.sendBytes(
                     exchange, refused.status, "application/json", refused.body.getBytes(StandardCharsets.UTF_8));
-        } else if (failure instanceof Membership.RefusedException) {
+        } else if (failure instanceof InvalidChangeException) {
             Replies.sendError(exchange, 409, "refused", String.valueOf(failure.getMessage()), true);
         } else if (isFailedJoin(failure)) {
             Replies.sendError(exchange, 503, "join_failed", String.valueOf(failure.getMessage()), true);

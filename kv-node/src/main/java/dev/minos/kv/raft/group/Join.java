@@ -4,13 +4,13 @@ import dev.minos.kv.cluster.BuildVersion;
 import dev.minos.kv.cluster.ChangeRejectedException;
 import dev.minos.kv.cluster.ClusterIdentity;
 import dev.minos.kv.cluster.FormatGate;
+import dev.minos.kv.cluster.InvalidChangeException;
 import dev.minos.kv.cluster.JoinStatus;
 import dev.minos.kv.cluster.JoinStatus.Phase;
 import dev.minos.kv.cluster.NodeDescription;
 import dev.minos.kv.cluster.NodeProbe;
 import dev.minos.kv.raft.Failure;
 import dev.minos.kv.raft.HttpProbe;
-import dev.minos.kv.raft.Membership;
 import dev.minos.kv.raft.Peer;
 import dev.minos.kv.raft.transport.Appenders;
 import dev.minos.kv.raft.transport.NodeAppender;
@@ -70,7 +70,7 @@ public final class Join {
          * Followers need their leader's HTTP for reads and forwarded writes, so a wrong address would stop them all.
          *
          * @throws IOException if no node responds there
-         * @throws Membership.RefusedException if another node does
+         * @throws InvalidChangeException if another node does
          */
         public void verifyHttp(String id, InetSocketAddress advertised, HttpProbe probe) throws IOException {
             String address = addresses.innerHttp(id, advertised);
@@ -86,7 +86,7 @@ public final class Join {
             UUID ours = identity.id();
             boolean isForeign = ours != null && found.cluster() != null && !ours.equals(found.cluster());
             if (isForeign || !found.id().equals(id)) {
-                throw new Membership.RefusedException("the node at the HTTP address " + address + " is " + found.id()
+                throw new InvalidChangeException("the node at the HTTP address " + address + " is " + found.id()
                         + (isForeign ? " of another cluster" : "") + ", not this " + id + "; check --advertise-http");
             }
         }
@@ -193,12 +193,12 @@ public final class Join {
             return;
         }
         if (!context.gate().beginOldJoin(peer.id(), format)) {
-            throw new Membership.RefusedException(peer.id() + " runs an older build, which cannot read this cluster's"
+            throw new InvalidChangeException(peer.id() + " runs an older build, which cannot read this cluster's"
                     + " log; upgrade it, then join it");
         }
         try {
             if (format == 1 && peer.http() == null) {
-                throw new Membership.RefusedException(peer.id() + " runs an older build, which does not report its"
+                throw new InvalidChangeException(peer.id() + " runs an older build, which does not report its"
                         + " HTTP address; add \"http\" to the request");
             }
             replicate(addition, goal);
@@ -236,7 +236,7 @@ public final class Join {
     /** The node with its HTTP address, if it may be added. The channel's own check applies as well. */
     private Peer admitted(NodeDescription node) {
         if (!node.id().equals(peer.id())) {
-            throw new Membership.RefusedException(
+            throw new InvalidChangeException(
                     "the node at " + Peer.hostAndPort(peer.raft()) + " is " + node.id() + ", not " + peer.id());
         }
         UUID theirs = node.cluster();
@@ -245,7 +245,8 @@ public final class Join {
                 ? theirs.equals(ours)
                 : (theirs == null && !node.holdsData()) || context.identity().knowsAny(node.incarnations());
         if (!isOurs) {
-            throw new Membership.RefusedException(Membership.ofAnotherCluster(peer.id()));
+            throw new InvalidChangeException(
+                    peer.id() + " has data of another cluster; restart it with an empty directory and --join");
         }
         return peer.http() != null || node.http().isEmpty()
                 ? peer
@@ -319,7 +320,7 @@ public final class Join {
 
     private RuntimeException failed(String reason) {
         return cancelled
-                ? new Membership.RefusedException("the join of " + peer.id() + " was cancelled")
+                ? new InvalidChangeException("the join of " + peer.id() + " was cancelled")
                 : new ChangeRejectedException(
                         ChangeRejectedException.Reason.JOIN_FAILED, peer.id() + " was not added: " + reason);
     }
