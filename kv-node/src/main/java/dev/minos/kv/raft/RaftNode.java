@@ -6,7 +6,6 @@ import dev.minos.kv.cluster.StampingRpc;
 import dev.minos.kv.raft.group.Conf;
 import dev.minos.kv.raft.group.Join;
 import dev.minos.kv.raft.group.KvStateMachine;
-import dev.minos.kv.raft.group.NewFounder;
 import dev.minos.kv.raft.group.PeerAddresses;
 import dev.minos.kv.raft.group.RatisKeys;
 import dev.minos.kv.raft.inbound.Candidacy;

@@ -1,9 +1,7 @@
-package dev.minos.kv.raft.group;
+package dev.minos.kv.raft;
 
 import dev.minos.kv.cluster.ClusterCheck;
 import dev.minos.kv.cluster.ClusterRecord;
-import dev.minos.kv.raft.Ending;
-import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.store.Event;
 import dev.minos.kv.store.Store;
 import java.time.Duration;
@@ -16,7 +14,7 @@ import java.util.function.Consumer;
  * disk proves the loss. Any other call may be a stray one, which does not stop a node that has taken writes and is not new. Any
  * thread.
  */
-public final class NewFounder implements Consumer<ClusterCheck.ForeignCall> {
+final class NewFounder implements Consumer<ClusterCheck.ForeignCall> {
     /** A cluster that runs calls a missing member within seconds, but clients may have written to that node by then. */
     private static final Duration NEW = Duration.ofMinutes(1);
 
@@ -26,7 +24,7 @@ public final class NewFounder implements Consumer<ClusterCheck.ForeignCall> {
     private final long newUntilNanos;
 
     /** @param isFirstStart whether this process has created the groups */
-    public NewFounder(List<KvGroup> groups, ClusterRecord record, boolean isFirstStart, Ending ending) {
+    NewFounder(List<KvGroup> groups, ClusterRecord record, boolean isFirstStart, Ending ending) {
         this.record = record;
         this.groups = groups;
         this.ending = ending;
