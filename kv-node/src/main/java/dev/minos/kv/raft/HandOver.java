@@ -112,6 +112,6 @@ final class HandOver {
                 callIds.getAsLong(),
                 target,
                 timeout.toMillis());
-        return Membership.timed(Membership.send(() -> server.transferLeadershipAsync(request)));
+        return AdminRequests.timed(AdminRequests.send(() -> server.transferLeadershipAsync(request)));
     }
 }

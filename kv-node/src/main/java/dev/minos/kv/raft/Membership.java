@@ -1,5 +1,8 @@
 package dev.minos.kv.raft;
 
+import static dev.minos.kv.raft.AdminRequests.send;
+import static dev.minos.kv.raft.AdminRequests.timed;
+
 import dev.minos.kv.cluster.ChangeRejectedException;
 import dev.minos.kv.cluster.Disks;
 import dev.minos.kv.cluster.HandedOverException;
@@ -25,11 +28,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
-import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,6 @@ public final class Membership {
 
     private static final Logger log = LoggerFactory.getLogger(Membership.class);
     private static final Duration RECORDING_WAIT = Duration.ofSeconds(2);
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** A listener delays no commit, so it only has to keep a steady distance. */
     private static final Duration LISTENER_LAG = Duration.ofSeconds(10);
@@ -392,31 +392,6 @@ public final class Membership {
                         .setListenersInNewConf(next.listeners())
                         .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
                         .build())));
-    }
-
-    interface Call {
-        CompletableFuture<RaftClientReply> send() throws IOException;
-    }
-
-    static CompletableFuture<Void> send(Call call) {
-        CompletableFuture<RaftClientReply> reply;
-        try {
-            reply = call.send();
-        } catch (IOException | RuntimeException e) {
-            reply = CompletableFuture.failedFuture(e);
-        }
-        return reply.thenCompose(answer -> {
-            if (answer.isSuccess()) {
-                return CompletableFuture.completedFuture(null);
-            }
-            return answer.getException() instanceof NotLeaderException
-                    ? CompletableFuture.failedFuture(new NotLeadingException("this node is not the leader"))
-                    : CompletableFuture.failedFuture(answer.getException());
-        });
-    }
-
-    static <T> CompletableFuture<T> timed(CompletableFuture<T> change) {
-        return change.copy().orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static <T> CompletableFuture<T> busy(String why) {
