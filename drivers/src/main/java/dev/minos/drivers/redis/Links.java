@@ -35,6 +35,15 @@ final class Links implements AutoCloseable {
         }
     }
 
+    /** A request to a Sentinel failed; the cause says why. */
+    static final class SentinelException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private SentinelException(IOException cause) {
+            super("Sentinel: " + cause.getMessage(), cause);
+        }
+    }
+
     Links(RedisDriver driver, Nodes nodes) {
         this.driver = driver;
         this.nodes = nodes;
@@ -142,7 +151,7 @@ final class Links implements AutoCloseable {
             }
             return connection.require(RedisCommand.of("SENTINEL", question, monitored), deadlineNanos);
         } catch (IOException e) {
-            throw new IOException("Sentinel: " + e.getMessage(), e);
+            throw new SentinelException(e);
         }
     }
 

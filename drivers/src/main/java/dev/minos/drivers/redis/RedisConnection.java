@@ -34,6 +34,31 @@ final class RedisConnection implements AutoCloseable {
     /** An error that the server sent. */
     record ErrorResponse(String text) {}
 
+    /** The server responded with an error to a command that must succeed. */
+    static final class RejectedException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        /** The command's name, in upper case. */
+        final String command;
+        /** The server's own text, with credentials masked. */
+        final String error;
+
+        private RejectedException(RedisCommand command, ErrorResponse error) {
+            super(command.shown() + " was rejected: " + Excerpt.of(error.text()));
+            this.command = command.name();
+            this.error = error.text();
+        }
+    }
+
+    /** The server responded in another protocol, such as HTTP or TLS. */
+    static final class NotRespException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private NotRespException(Exception cause) {
+            super("not a RESP response", cause);
+        }
+    }
+
     private RedisConnection(Socket socket) throws IOException {
         this.socket = socket;
         this.out = new RedisOutputStream(socket.getOutputStream());
@@ -60,7 +85,7 @@ final class RedisConnection implements AutoCloseable {
             return connection;
         } catch (IOException e) {
             socket.close();
-            throw new IOException(HttpExchange.reason(e), e);
+            throw e instanceof RejectedException ? e : new IOException(HttpExchange.reason(e), e);
         }
     }
 
@@ -68,8 +93,8 @@ final class RedisConnection implements AutoCloseable {
     private void greet(RedisCommand command, long deadlineNanos) throws IOException {
         try {
             require(command, deadlineNanos);
-        } catch (IOException e) {
-            String refusal = String.join(" ", command.words()) + " " + e.getMessage();
+        } catch (RejectedException e) {
+            String refusal = String.join(" ", command.words()) + " " + e.error;
             if (refusal.matches("(?is)AUTH default .*wrong number of arguments.*")) {
                 // A server without a password rejects this too. A wrong password shows in the next response.
                 send(RedisCommand.of("AUTH", command.words().get(2)), deadlineNanos);
@@ -102,7 +127,7 @@ final class RedisConnection implements AutoCloseable {
             return new ErrorResponse(command.masked(String.valueOf(e.getMessage())));
         } catch (IOException | RuntimeException e) {
             close();
-            throw new IOException(reason(e), e);
+            throw failure(e);
         }
     }
 
@@ -111,18 +136,18 @@ final class RedisConnection implements AutoCloseable {
     Object require(RedisCommand command, long deadlineNanos) throws IOException {
         Object response = send(command, deadlineNanos);
         if (response instanceof ErrorResponse error) {
-            throw new IOException(command.shown() + " was rejected: " + Excerpt.of(error.text()));
+            throw new RejectedException(command, error);
         }
         return response;
     }
 
-    private static String reason(Exception trouble) {
+    private static IOException failure(Exception trouble) {
         if ((trouble instanceof IOException ? trouble : trouble.getCause()) instanceof IOException cause) {
-            return HttpExchange.reason(cause);
+            return new IOException(HttpExchange.reason(cause), trouble);
         }
         return String.valueOf(trouble.getMessage()).contains("end of stream")
-                ? "connection closed"
-                : "not a RESP response";
+                ? new IOException("connection closed", trouble)
+                : new NotRespException(trouble);
     }
 
     private static @Nullable Object decoded(@Nullable Object response) {

@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,14 +26,16 @@ final class RedisStatus {
             "NOAUTH", "Add 'AUTH PASSWORD' to 'connect'.",
             "WRONGPASS", "Check the AUTH command under 'connect'.",
             "without any password configured", "Remove the AUTH command from 'connect'.",
-            "DENIED", "Set a password, or start the server with 'protected-mode no'.",
-            "ROLE was rejected: ERR unknown command", "Use 'primary: none' for a store without ROLE.",
-            "not a RESP response", "Check that the port is the server's, and that it does not require TLS.");
+            "DENIED", "Set a password, or start the server with 'protected-mode no'.");
 
     private final RedisDriver driver;
     private final Nodes nodes;
     /** What the latest status of each node said. */
-    private final Map<String, String> findings = new ConcurrentHashMap<>();
+    private final Map<String, Finding> findings = new ConcurrentHashMap<>();
+
+    /** @param advice what the user must change; null if the node is ready, or waiting may help */
+    private record Finding(
+            String text, boolean isReadyPrimary, @Nullable String advice) {}
 
     RedisStatus(RedisDriver driver, Nodes nodes) {
         this.driver = driver;
@@ -45,12 +48,12 @@ final class RedisStatus {
             // A server that is loading its data responds to ROLE, but not to PING.
             links.server(node, deadline).require(RedisCommand.of("PING"), deadline);
             if (driver.primary() == RedisDriver.Primary.NONE) {
-                findings.put(node, "ready");
+                findings.put(node, new Finding("ready", false, null));
                 return new NodeStatus(node, "unknown", null, 0, 0, 0, true);
             }
             return ask(node, links, deadline);
         } catch (IOException e) {
-            findings.put(node, String.valueOf(e.getMessage()));
+            findings.put(node, new Finding(String.valueOf(e.getMessage()), false, adviceFor(e)));
             throw e;
         }
     }
@@ -73,10 +76,9 @@ final class RedisStatus {
             epoch = named.equals(leader) ? number(view, "config-epoch") : 0;
             obstacle = obstacle != null ? obstacle : sentinelsObstacle(leader, named, view);
         }
-        findings.put(
-                node,
-                (role.isPrimary() ? "primary" : "replica of " + leader)
-                        + (obstacle == null ? "" : ", but " + obstacle));
+        String text =
+                (role.isPrimary() ? "primary" : "replica of " + leader) + (obstacle == null ? "" : ", but " + obstacle);
+        findings.put(node, new Finding(text, role.isPrimary() && obstacle == null, null));
         String word = role.isPrimary() ? "leader" : "follower";
         return new NodeStatus(node, word, leader, epoch, role.offset(), role.offset(), obstacle == null);
     }
@@ -105,14 +107,30 @@ final class RedisStatus {
         return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
     }
 
+    private static @Nullable String adviceFor(IOException thrown) {
+        Throwable failure = thrown instanceof Links.SentinelException ? thrown.getCause() : thrown;
+        if (failure instanceof RedisConnection.NotRespException) {
+            return "Check that the port is the server's, and that it does not require TLS.";
+        }
+        if (!(failure instanceof RedisConnection.RejectedException rejected)) {
+            return null;
+        }
+        if (rejected.command.equals("ROLE") && rejected.error.startsWith("ERR unknown command")) {
+            return "Use 'primary: none' for a store without ROLE.";
+        }
+        return ADVICE.entrySet().stream()
+                .filter(advice -> rejected.error.contains(advice.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse(null);
+    }
+
     void requireFit(List<String> started) throws DescriptionMismatchException {
         for (String node : started) {
-            String finding = findings.getOrDefault(node, "");
-            for (Map.Entry<String, String> advice : ADVICE.entrySet()) {
-                if (finding.contains(advice.getKey())) {
-                    throw new DescriptionMismatchException(driver.location() + ": Node " + node
-                            + " cannot become ready: " + finding.replaceFirst("\\.$", "") + ". " + advice.getValue());
-                }
+            Finding finding = findings.get(node);
+            if (finding != null && finding.advice() != null) {
+                throw new DescriptionMismatchException(driver.location() + ": Node " + node + " cannot become ready: "
+                        + finding.text().replaceFirst("\\.$", "") + ". " + finding.advice());
             }
         }
     }
@@ -121,10 +139,13 @@ final class RedisStatus {
         String lines = started.stream()
                 .filter(findings::containsKey)
                 .map(node -> "\n" + node + " at " + nodes.address(node).getHostString() + ":"
-                        + nodes.address(node).getPort() + ": " + findings.get(node))
+                        + nodes.address(node).getPort() + ": "
+                        + Objects.requireNonNull(findings.get(node)).text())
                 .collect(Collectors.joining());
-        long primaries =
-                started.stream().map(findings::get).filter("primary"::equals).count();
+        long primaries = started.stream()
+                .map(findings::get)
+                .filter(finding -> finding != null && finding.isReadyPrimary())
+                .count();
         return lines
                 + (primaries > 1 && driver.hasPrimary()
                         ? "\nSeveral nodes are primaries. Make the others replicas, for example with REPLICAOF under"

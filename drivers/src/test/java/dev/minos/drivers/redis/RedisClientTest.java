@@ -1,5 +1,6 @@
 package dev.minos.drivers.redis;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -238,6 +239,46 @@ final class RedisClientTest {
                         + " Check the AUTH command under 'connect'.",
                 assertThrows(DescriptionMismatchException.class, () -> connector.requireFit(List.of("n1")))
                         .getMessage());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PING, -NOAUTH Authentication required.|, Add 'AUTH PASSWORD'",
+        "PING, -DENIED Redis is running in protected mode|, Set a password",
+        "PING, HTTP/1.1 400 Bad Request|, Check that the port",
+        "AUTH, -ERR AUTH called without any password configured|, Remove the AUTH command",
+        "ROLE, -ERR unknown command 'ROLE'|, Use 'primary: none'",
+        "SENTINEL, -NOAUTH Authentication required.|, Add 'AUTH PASSWORD'",
+        "SENTINEL, HTTP/1.1 400 Bad Request|, Check that the port"
+    })
+    void aFailureThatWaitingDoesNotEndComesWithAdvice(String failing, String response, String advice)
+            throws IOException {
+        Connector connector = failingAt(failing, response);
+        String message = assertThrows(DescriptionMismatchException.class, () -> connector.requireFit(List.of("n1")))
+                .getMessage();
+        assertTrue(message.contains(". " + advice), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PING, -LOADING Redis is loading the dataset in memory|",
+        "PING, -ERR unknown command 'PING'|",
+        "ROLE, +not a RESP response|"
+    })
+    void anyOtherFailureIsWaitedOut(String failing, String response) throws IOException {
+        Connector connector = failingAt(failing, response);
+        assertDoesNotThrow(() -> connector.requireFit(List.of("n1")));
+    }
+
+    /** Returns a connector whose latest status failed because one command got this response. */
+    private Connector failingAt(String failing, String response) throws IOException {
+        ScriptedServer server = server(command ->
+                command.get(0).equals(failing) ? response : command.get(0).equals("ROLE") ? PRIMARY : "+OK|");
+        String at = "'127.0.0.1:" + server.address().getPort() + "'";
+        Connector connector = connector(
+                "connect: AUTH word\nendpoints: {n1: a}\nsentinel: {name: m, endpoints: {n1: " + at + "}}\n", server);
+        assertThrows(IOException.class, () -> connector.status("n1"));
+        return connector;
     }
 
     @ParameterizedTest
