@@ -133,22 +133,13 @@ public record ResponseRule(
     /** What the client knows now; an answer whose value cannot be read tells nothing. */
     Reply reply(Request request, HttpExchange.Answer answer, Body body, String node) {
         boolean reads = !request.changes();
-        try {
-            return switch (means) {
-                case OK -> Reply.ok(reads ? value(answer, body) : null, version(answer, body), node);
-                case ABSENT -> absent(request, answer, version(answer, body), node);
-                case MISMATCH -> Reply.mismatch(actual(body), version(answer, body), node);
-                case FAIL -> Reply.fail(Excerpt.ofError(answer.status(), answer.body()), node);
-                case UNKNOWN, REDIRECT, COMPACTED -> Reply.info(Excerpt.ofError(answer.status(), answer.body()), node);
-            };
-        } catch (IllegalArgumentException e) {
-            return unreadable(request, e, node);
-        }
-    }
-
-    static Reply unreadable(Request request, IllegalArgumentException why, String node) {
-        String error = UNREADABLE + why.getMessage();
-        return request.changes() ? Reply.info(error, node) : Reply.fail(error, node);
+        return switch (means) {
+            case OK -> Reply.ok(reads ? value(answer, body) : null, version(answer, body), node);
+            case ABSENT -> absent(request, answer, version(answer, body), node);
+            case MISMATCH -> Reply.mismatch(actual(body), version(answer, body), node);
+            case FAIL -> Reply.fail(Excerpt.ofError(answer.status(), answer.body()), node);
+            case UNKNOWN, REDIRECT, COMPACTED -> Reply.info(Excerpt.ofError(answer.status(), answer.body()), node);
+        };
     }
 
     private static Reply absent(Request request, HttpExchange.Answer answer, long version, String node) {

@@ -107,16 +107,7 @@ final class Transport implements AutoCloseable {
             all.put("before", value);
         }
         InetSocketAddress target = Objects.requireNonNull(nodes.get(home), home);
-        Call call = send(request, new Hop(ask, all, target, ask.path().fill(all)), success);
-        String error = call.reply().error();
-        boolean isExplained = call.rule() != null && (error == null || !error.startsWith(ResponseRule.UNREADABLE));
-        if (unexplained != null && call.response().arrived() && !isExplained) {
-            unexplained.add(
-                    Exchange.nameOf(request),
-                    call.response().status(),
-                    call.response().body());
-        }
-        return call;
+        return send(request, new Hop(ask, all, target, ask.path().fill(all)), success);
     }
 
     /** A call as the preflight shows it. */
@@ -157,15 +148,18 @@ final class Transport implements AutoCloseable {
                 Exchange.Response response = new Exchange.Response(answer.status(), answer.body(), version);
                 String node = nameOf(hop.target());
                 if (rule == null || rule.means() == ResponseRule.Meaning.REDIRECT) {
+                    countUnexplained(request, response);
                     String error = Excerpt.ofError(answer.status(), answer.body());
                     return new Call(hop, response, null, undecided(request, error, node));
                 }
-                Reply reply = rule.reply(request, answer, body, node);
                 try {
+                    Reply reply = rule.reply(request, answer, body, node);
                     boolean isDone = rule.means() == ResponseRule.Meaning.OK && reply.outcome() == Outcome.OK;
                     return new Call(hop, response, rule, isDone ? success.read(body, reply) : reply);
                 } catch (IllegalArgumentException e) {
-                    return new Call(hop, response, rule, ResponseRule.unreadable(request, e, node));
+                    countUnexplained(request, response);
+                    String error = ResponseRule.UNREADABLE + e.getMessage();
+                    return new Call(hop, response, rule, undecided(request, error, node));
                 }
             }
             if (redirects < MOST_REDIRECTS) {
@@ -174,6 +168,12 @@ final class Transport implements AutoCloseable {
             hop = new Hop(hop.ask(), hop.values(), redirect.target(), redirect.path());
         }
         return unanswered(hop, Reply.fail("too many redirects", home));
+    }
+
+    private void countUnexplained(Request request, Exchange.Response response) {
+        if (unexplained != null && response.arrived()) {
+            unexplained.add(Exchange.nameOf(request), response.status(), response.body());
+        }
     }
 
     private static Call unanswered(Hop hop, Reply reply) {
