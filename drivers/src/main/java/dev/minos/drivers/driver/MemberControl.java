@@ -19,7 +19,7 @@ public abstract class MemberControl implements RaftControl {
     /** A store may refuse a change until its members have been connected for some seconds. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    protected static final long PAUSE_NANOS = Duration.ofMillis(150).toNanos();
+    private static final long PAUSE_NANOS = Duration.ofMillis(150).toNanos();
 
     protected final Nodes nodes;
     private final Connector connector;
@@ -67,16 +67,12 @@ public abstract class MemberControl implements RaftControl {
             try {
                 return change.at(leader());
             } catch (IOException e) {
-                if (!mayWait(deadline)) {
+                if (System.nanoTime() >= deadline || Thread.currentThread().isInterrupted()) {
                     throw new IOException(otherwise + ": " + e.getMessage(), e);
                 }
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }
-    }
-
-    protected static boolean mayWait(long deadlineNanos) {
-        return System.nanoTime() < deadlineNanos && !Thread.currentThread().isInterrupted();
     }
 
     /** The leader of the highest term; any ready node if the file names no leader. */

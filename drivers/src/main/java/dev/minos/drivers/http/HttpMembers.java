@@ -5,6 +5,7 @@ import dev.minos.drivers.driver.MemberControl;
 import dev.minos.drivers.driver.Nodes;
 import dev.minos.drivers.preflight.Exchange;
 import dev.minos.drivers.preflight.Traced;
+import dev.minos.fault.internal.support.Waiting;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the members with the requests under {@code members}. Thread-safe. */
@@ -57,11 +57,9 @@ final class HttpMembers extends MemberControl implements Traced {
                     .toList();
         });
         // The new node may ask any member for the configuration, and exit if that does not name it.
-        long deadline = System.nanoTime() + SPREAD.toNanos();
-        while (add != null
-                && members.stream().anyMatch(member -> !member.equals(node) && lacks(member, node))
-                && mayWait(deadline)) {
-            LockSupport.parkNanos(PAUSE_NANOS);
+        if (add != null) {
+            boolean ignored = Waiting.until(
+                    () -> members.stream().noneMatch(member -> !member.equals(node) && lacks(member, node)), SPREAD);
         }
         return members;
     }
