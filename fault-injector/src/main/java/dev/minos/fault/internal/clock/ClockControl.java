@@ -1,6 +1,7 @@
 package dev.minos.fault.internal.clock;
 
 import dev.minos.fault.FakeClock;
+import dev.minos.fault.internal.support.Durations;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
@@ -48,7 +49,7 @@ public final class ClockControl {
     }
 
     public void set(Duration ahead) throws IOException {
-        machine.set(String.format(Locale.ROOT, "%+.6f", ahead.toNanos() / 1e9));
+        machine.set(String.format(Locale.ROOT, "%+.6f", Durations.seconds(ahead.toNanos())));
     }
 
     public FakeClock.Reading read() throws IOException {

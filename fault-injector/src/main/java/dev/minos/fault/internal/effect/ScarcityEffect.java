@@ -6,6 +6,7 @@ import dev.minos.fault.Evidence;
 import dev.minos.fault.Limit;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Scarcity;
+import dev.minos.fault.internal.support.Durations;
 import dev.minos.fault.internal.support.ForEach;
 import java.io.IOException;
 import java.util.HashSet;
@@ -86,7 +87,7 @@ public final class ScarcityEffect extends NodeEffect {
     public Evidence undone() throws IOException {
         boolean proven = true;
         SortedMap<String, String> facts = new TreeMap<>();
-        double seconds = (System.nanoTime() - begunNanos) / 1e9;
+        double seconds = Durations.seconds(System.nanoTime() - begunNanos);
         for (Map.Entry<String, Limit> entry : limits.entrySet()) {
             boolean lifted = !entry.getValue().isInForce();
             proven &= lifted;

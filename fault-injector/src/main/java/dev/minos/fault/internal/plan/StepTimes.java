@@ -3,6 +3,7 @@ package dev.minos.fault.internal.plan;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.support.Durations;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -66,7 +67,7 @@ record StepTimes(
                 Locale.ROOT,
                 "the step '%s' began %.1f s late, so it %s '%s'",
                 step.line(),
-                lateness() / 1e9,
+                Durations.seconds(lateness()),
                 consequence,
                 other.step.line());
     }

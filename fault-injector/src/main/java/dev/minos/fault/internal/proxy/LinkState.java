@@ -2,6 +2,7 @@ package dev.minos.fault.internal.proxy;
 
 import dev.minos.fault.internal.language.Treatment;
 import dev.minos.fault.internal.language.Trouble;
+import dev.minos.fault.internal.support.Durations;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -103,7 +104,7 @@ public final class LinkState {
         }
         long now = System.nanoTime();
         double most = Math.max(1, treatment.bytesPerSecond() / 10.0);
-        allowance = Math.min(most, allowance + treatment.bytesPerSecond() * ((now - allowanceNanos) / 1e9));
+        allowance = Math.min(most, allowance + treatment.bytesPerSecond() * Durations.seconds(now - allowanceNanos));
         allowanceNanos = now;
         return (int) Math.min(wanted, allowance);
     }

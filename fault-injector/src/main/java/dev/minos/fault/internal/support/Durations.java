@@ -43,6 +43,10 @@ public final class Durations {
                 : nanos + "ns";
     }
 
+    public static double seconds(long nanos) {
+        return nanos / 1e9;
+    }
+
     public static Duration notNegative(Duration duration) {
         if (duration.isNegative()) {
             throw new IllegalArgumentException("a duration cannot be negative: " + duration);
