@@ -17,21 +17,20 @@ public interface Disk extends AutoCloseable {
 
     /** What a power failure lost, and what it left partly written. */
     record Loss(
-            int files, int pages, int directories, @Nullable String torn) {
+            int files, int pages, int directories, @Nullable String torn, boolean isTornInsideSector) {
         @Override
         public String toString() {
             String lost = files == 0 && directories == 0
                     ? "no unsynced data"
-                    : "lost " + count(pages, "unsynced page") + " of " + count(files, "file")
+                    : "lost " + count(pages, "unsynced page", "unsynced pages") + " of " + count(files, "file", "files")
                             + (directories == 0
                                     ? ""
-                                    : ", and unsynced entries of " + directories
-                                            + (directories == 1 ? " directory" : " directories"));
+                                    : ", and unsynced entries of " + count(directories, "directory", "directories"));
             return torn == null ? lost : "torn: " + torn + "; " + lost;
         }
 
-        private static String count(int number, String noun) {
-            return number + " " + noun + (number == 1 ? "" : "s");
+        private static String count(int number, String singular, String plural) {
+            return number + " " + (number == 1 ? singular : plural);
         }
     }
 

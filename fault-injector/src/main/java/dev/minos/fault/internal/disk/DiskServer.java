@@ -108,6 +108,7 @@ public final class DiskServer {
 
     private static String loss(Disk.Loss loss) {
         String torn = loss.torn();
-        return loss.files() + " " + loss.pages() + " " + loss.directories() + (torn == null ? "" : " " + torn);
+        return loss.files() + " " + loss.pages() + " " + loss.directories()
+                + (torn == null ? "" : " " + loss.isTornInsideSector() + " " + torn);
     }
 }

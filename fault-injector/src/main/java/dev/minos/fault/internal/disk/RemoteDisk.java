@@ -95,12 +95,14 @@ public final class RemoteDisk implements Disk {
     }
 
     private static Loss loss(String answer) {
-        String[] words = answer.split(" ", 4);
+        String[] words = answer.split(" ", 5);
+        boolean isTorn = words.length == 5;
         return new Loss(
                 Integer.parseInt(words[0]),
                 Integer.parseInt(words[1]),
                 Integer.parseInt(words[2]),
-                words.length == 4 ? words[3] : null);
+                isTorn ? words[4] : null,
+                isTorn && Boolean.parseBoolean(words[3]));
     }
 
     @Override

@@ -239,7 +239,7 @@ public final class VolatileDisk implements Disk {
             }
         }
         letGo();
-        return new Loss(files, pages, tree.drop(), null);
+        return new Loss(files, pages, tree.drop(), null, false);
     }
 
     private Loss tear(Random random) throws IOException {
@@ -247,6 +247,7 @@ public final class VolatileDisk implements Disk {
         victim = victim == null ? ofStep : victim;
         Content.Strike strike = ofStep == null ? strikeOfHeld : Content.Strike.SECTORS_OR_APPEND;
         String torn = null;
+        boolean isInsideSector = false;
         int files = 0;
         int pages = 0;
         boolean namesAreThere = random.nextBoolean() || (victim != null && !tree.isDurable(victim));
@@ -260,8 +261,9 @@ public final class VolatileDisk implements Disk {
                 pages += content.volatilePages();
                 Content.Torn half = content.tear(random, struck ? strike : Content.Strike.NONE);
                 if (half != null) {
+                    isInsideSector = half.isInsideSector() && !half.isAppend();
                     torn = tree.path(inode) + ", write of bytes " + half.from() + " to " + half.to() + " torn at byte "
-                            + half.at() + (half.isInsideSector() && !half.isAppend() ? DiskSteps.INSIDE_SECTOR : "");
+                            + half.at() + (isInsideSector ? " inside a sector" : "");
                 }
             }
         }
@@ -269,7 +271,7 @@ public final class VolatileDisk implements Disk {
         if (namesAreThere) {
             tree.commit();
         }
-        return new Loss(files, pages, tree.drop(), torn);
+        return new Loss(files, pages, tree.drop(), torn, isInsideSector);
     }
 
     private void letGo() {

@@ -101,7 +101,7 @@ public final class PowerEffect extends NodeEffect {
                 Disk.Loss loss = tears ? disk.tornPowerFailure(seed) : disk.powerFailure();
                 losses.put(node, loss);
                 mayHaveMissedSync |= !disk.seesSyncCalls() && loss.files() + loss.directories() > 0;
-                if (fault.glob().equals("**") && String.valueOf(loss.torn()).endsWith(DiskSteps.INSIDE_SECTOR)) {
+                if (fault.glob().equals("**") && loss.isTornInsideSector()) {
                     // A store may rely on atomic sectors and refuse such a file, unless the scenario names it.
                     cluster.process(node).damaged(true);
                 }
@@ -168,8 +168,8 @@ public final class PowerEffect extends NodeEffect {
                     || entry.getValue().torn() != null;
             proven &= seen && (torn || isAtStep);
             Set<String> paths = unsynced.getOrDefault(entry.getKey(), Set.of());
-            if (String.valueOf(entry.getValue().torn()).endsWith(DiskSteps.INSIDE_SECTOR)) {
-                facts.put(DiskSteps.HARSHNESS, "a disk that tears a write" + DiskSteps.INSIDE_SECTOR);
+            if (entry.getValue().isTornInsideSector()) {
+                facts.put(DiskSteps.HARSHNESS, "a disk that tears a write inside a sector");
             }
             facts.put(
                     entry.getKey(),

@@ -10,9 +10,6 @@ public interface DiskSteps {
     /** The key, in the evidence of a power failure, of what the disk did that ext4 on a usual device does not. */
     String HARSHNESS = "disk";
 
-    /** Ends the description of such a torn write. */
-    String INSIDE_SECTOR = " inside a sector";
-
     /** A store that gives its files random names has no end of steps. */
     int MOST_STEPS = 400;
 

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /** What is asked of a disk elsewhere reaches the disk there, and its answer comes back. */
 class RemoteDiskTest {
-    private static final Disk.Loss LOSS = new Disk.Loss(1, 2, 3, null);
-    private static final Disk.Loss TORN = new Disk.Loss(4, 5, 6, "a log, of bytes 0 to 8192");
+    private static final Disk.Loss LOSS = new Disk.Loss(1, 2, 3, null, false);
+    private static final Disk.Loss TORN = new Disk.Loss(4, 5, 6, "a log, of bytes 0 to 8192", true);
     private static final Disk.Look LOOK = new Disk.Look(0, 5, 28, Duration.ofNanos(1_234_567));
     private static final Map<String, Object> ANSWERS = Map.of(
             "powerFailure",
