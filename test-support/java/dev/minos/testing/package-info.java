@@ -1,4 +1,7 @@
-/** Test code that the root pom compiles into every module. It is in no jar. */
+/**
+ * Independent helpers for tests, such as {@link Await} and {@link TakesLong}. The root POM compiles them into every
+ * module's tests, and they are in no jar.
+ */
 @NullMarked
 package dev.minos.testing;
 

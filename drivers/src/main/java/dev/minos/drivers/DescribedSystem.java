@@ -46,7 +46,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A cluster of a third-party store, started as its system file describes. */
 public final class DescribedSystem extends ProcessSystem implements DescribedCluster {
-    /** A node with another mistake gets the time to exit, and to be reported for that. */
+    /**
+     * How long to wait before reporting a port that the nodes were never told. A node with another mistake can exit
+     * meanwhile, and be reported for that.
+     */
     private static final Duration PORT_PATIENCE = Duration.ofSeconds(5);
 
     private final SystemDescription description;
@@ -111,7 +114,7 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
                         launch.upgrade().allowsDowngrade(),
                         (node, isUpgraded) -> launcher(node).startAs(isUpgraded ? second : null),
                         node -> launcher(node).runsSecondBuild(process(node)));
-        // With hosts the numbers are known in advance, so a file may spell them out.
+        // On remote hosts the port numbers are known in advance, so a file may spell them out.
         this.untoldPort = description.ports().stream()
                 .filter(port -> port.kind() == Port.Kind.CLIENT)
                 .findFirst()
@@ -124,7 +127,7 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
         this.statuses = description.statuses(connector, started);
     }
 
-    /** Refuses a cluster that the file does not allow, before anything is opened. */
+    /** Returns the names of the nodes. Refuses a cluster that the file does not allow, before anything is opened. */
     private static List<String> names(
             SystemDescription description, int number, Map<String, String> nodeOptions, Rig rig) throws IOException {
         if (description.nodes() != 0 && description.nodes() != number) {
@@ -203,7 +206,7 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
 
     @Override
     protected String whyNotReady() {
-        // Before any node is asked again, so that it explains the statuses that the message shows.
+        // Explain before any node is asked again, so that the explanation fits the statuses that the message shows.
         String explanation = statuses.explain(started());
         return explanation
                 + started().stream()
@@ -280,7 +283,7 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
         }
     }
 
-    /** This cluster, for its driver. */
+    /** The driver's view of this cluster. */
     private final class Started implements Nodes {
         @Override
         public List<String> names() {

@@ -15,7 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Disk extends AutoCloseable {
 
-    /** What a power failure lost, and what it left partly written. */
+    /**
+     * The data that a power failure lost.
+     *
+     * @param torn a description of the write that was left partly done; null if there is none
+     * @param isTornInsideSector whether that write left a sector half overwritten
+     */
     record Loss(
             int files, int pages, int directories, @Nullable String torn, boolean isTornInsideSector) {
         @Override
@@ -39,39 +44,39 @@ public interface Disk extends AutoCloseable {
      */
     record Look(int write, int read, int fsync, Duration fsyncTook) {}
 
-    /** Hears of a node's file operations, on the disk's own thread. */
+    /** Is notified of a node's file operations, on the disk's own thread. */
     interface Observer {
         /**
-         * A file or directory has been created, renamed or deleted, or is about to be synced.
+         * Reports that a file or directory has been created, renamed or deleted, or is about to be synced.
          *
          * @param operation {@code create}, {@code rename}, {@code delete} or {@code fsync}
-         * @param path below the node's directory; of a rename, the new one
+         * @param path the path below the node's directory; for a rename, the new path
          * @return whether the node must still wait for the operation, which it does for at most half a second
          */
         BooleanSupplier sees(String operation, String path);
     }
 
-    /** Replaces the observer; null removes it. False if this disk cannot report operations. */
+    /** Replaces the observer; null removes it. Returns false if this disk cannot report operations. */
     default boolean observe(@Nullable Observer observer) {
         return false;
     }
 
-    /** Not API. Null if this disk cannot report steps. */
+    /** Returns the node's steps on this disk, or null if the disk cannot report them. Not API. */
     default @Nullable DiskSteps steps() {
         return null;
     }
 
-    /** Whether a node's sync(2) and syncfs(2) make its data durable. */
+    /** Returns whether a node's sync(2) and syncfs(2) make its data durable. */
     default boolean seesSyncCalls() {
         return false;
     }
 
-    /** The calls that have failed only because this disk lacks them, separated by commas; empty if none has. */
+    /** Returns the calls that have failed only because this disk lacks them, separated by commas; empty if none has. */
     default String unsupportedCalls() throws IOException {
         return "";
     }
 
-    /** The directory as the node sees it. */
+    /** Returns the directory as the node sees it. */
     Path directory();
 
     /** Applies the fault to every request from now on. */
@@ -87,18 +92,20 @@ public interface Disk extends AutoCloseable {
     /** Simulates a power failure: unsynced data is lost, including the page cache. No process may be using the disk. */
     Loss powerFailure() throws IOException;
 
-    /** Whether anything was ever written to it: a node whose data lies elsewhere loses nothing here. */
+    /**
+     * Returns whether the node has written anything to this disk. A node whose data lies elsewhere loses nothing here.
+     */
     boolean isUsed() throws IOException;
 
     /**
      * Blocks every fsync from now on, until its process is killed or the power fails. Waits for a blocked fsync that
-     * has data to write to a file whose path matches the glob; false if none came.
+     * has data to write to a file whose path matches the glob, and returns false if none came.
      */
     boolean holdFsync(String glob, Duration patience) throws IOException;
 
     /**
-     * Like {@link #holdFsync} on a disk that overwrites a sector atomically: the data must be an append or span sectors, and
-     * {@link #tornPowerFailure} then leaves no sector half overwritten.
+     * Blocks fsyncs as {@link #holdFsync} does, but for a disk that overwrites a sector atomically: the data must be an
+     * append or span sectors, and {@link #tornPowerFailure} then leaves no sector half overwritten.
      */
     boolean holdFsyncOfSectors(String glob, Duration patience) throws IOException;
 
@@ -114,13 +121,16 @@ public interface Disk extends AutoCloseable {
     /** Makes everything durable. */
     void sync() throws IOException;
 
-    /** Whether the path that the node uses now shows only durable names and sizes, and in a sample of files, data. */
+    /**
+     * Returns whether the path that the node uses now shows only durable names and sizes, and in a sample of files,
+     * data.
+     */
     boolean showsOnlyWhatIsDurable() throws IOException;
 
-    /** How many requests, other than those of {@link #look}, such a fault has affected so far. */
+    /** Returns how many requests, other than those of {@link #look}, such a fault has affected so far. */
     long met(DiskTrouble trouble) throws IOException;
 
-    /** The requests and responses so far, as text. */
+    /** Returns the requests and responses so far, as text. */
     String counters() throws IOException;
 
     /** Closes the disk; the content that processes saw remains in the directory as ordinary files. */

@@ -55,27 +55,27 @@ public sealed interface Fault
                 AdminFault,
                 Failpoint {
 
-    /** Every word that a line may begin with. */
+    /** The words that a line may begin with. */
     List<String> VERBS = FaultKind.verbs(kind -> true);
 
-    /** The line that {@link #parse} reads back to an equal fault. */
+    /** Returns the line that {@link #parse} reads back to an equal fault. */
     String line();
 
-    /** The nodes, roles and ends of links that it is aimed at. */
+    /** Returns the nodes, roles and ends of links that the fault targets. */
     List<Target> targets();
 
-    /** The same fault with node names in place of roles: what is actually injected, and what a replay repeats. */
+    /** Returns this fault with node names in place of roles. That form is injected, and a replay repeats it. */
     Fault resolve(Scope scope) throws CannotInjectException;
 
-    /** The resolved fault bound to a cluster. */
+    /** Binds this resolved fault to a cluster. */
     Effect on(Cluster cluster) throws CannotInjectException;
 
-    /** What must be set up before the nodes start for this fault to be injectable. */
+    /** Returns what must be set up before the nodes start for this fault to be injectable. */
     default Set<Need> needs() {
         return FaultKind.of(this).mechanism().needs();
     }
 
-    /** Why this cluster can never support the fault, with a remedy; null when it can. */
+    /** Returns why this cluster can never support the fault, with a remedy, or null if it can. */
     default @Nullable String obstacle(Cluster cluster) {
         return needs().stream()
                 .map(need -> need.obstacle(cluster))
@@ -84,17 +84,17 @@ public sealed interface Fault
                 .orElse(null);
     }
 
-    /** Whether the fault with this line cuts links rather than only degrading them. */
+    /** Returns whether the fault with this line cuts links rather than only degrading them. */
     static boolean cutsLinks(String line) {
         return Impact.of(line) == Impact.CUTS_LINKS;
     }
 
-    /** Reads a line; an {@link IllegalArgumentException} says what was expected. */
+    /** Parses a line, or throws an {@link IllegalArgumentException} that says what was expected. */
     static Fault parse(String line) {
         return FaultParser.parse(line);
     }
 
-    /** The links that its line names; empty if it names none. */
+    /** Returns the links that the fault's line names, if any. */
     default List<LinkPattern> patterns() {
         return List.of();
     }

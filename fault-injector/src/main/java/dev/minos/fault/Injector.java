@@ -29,13 +29,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Injects faults into a cluster and logs each step with evidence. Safe for use by many threads; faults may overlap.
  *
- * <p>Failures are not thrown: a fault that does not apply is skipped, one that could not be injected, or whose effect
- * the evidence does not show, has failed and is undone. Both are in the log and in the {@link Injection}. Only a log
- * that cannot be written is an exception.
+ * <p>Failures are not thrown. A fault that does not apply is skipped. A fault that could not be injected, or whose
+ * effect the evidence does not show, has failed and is undone. Both outcomes are in the log and in the
+ * {@link Injection}. Only a log that cannot be written causes an exception.
  */
 public final class Injector implements AutoCloseable {
     private static final Evidence NOTHING = new Evidence(false, new TreeMap<>());
-    /** One look may fall between two leaders, or miss the answer of a busy one. */
+    /**
+     * How long to look for a leader. A single poll may fall between two leaders, or miss the response of a busy one.
+     */
     private static final Duration LEADER_PATIENCE = Duration.ofSeconds(3);
 
     private final Cluster cluster;
@@ -44,7 +46,7 @@ public final class Injector implements AutoCloseable {
     private final Random random;
     private final AtomicInteger ids = new AtomicInteger();
     private final List<Injection> open = new CopyOnWriteArrayList<>();
-    /** What is being brought about at the moment, and since when. */
+    /** The effects that are being installed, each with the time at which that began. */
     private final Map<Effect, Long> underWay = new ConcurrentHashMap<>();
 
     private volatile Events events = new Events() {};
@@ -54,7 +56,7 @@ public final class Injector implements AutoCloseable {
         this(cluster, log, seed, new Supervisor(cluster));
     }
 
-    /** The same for a cluster that has a supervisor. Not API. */
+    /** Creates an injector for a cluster that already has a supervisor. Not API. */
     public Injector(Cluster cluster, FaultLog log, long seed, Supervisor supervisor) {
         this.supervisor = supervisor;
         this.cluster = cluster;
@@ -62,7 +64,7 @@ public final class Injector implements AutoCloseable {
         this.random = new Random(seed);
     }
 
-    /** From now on aliases, triggers and counts of writes come from this source. */
+    /** Sets the source of aliases, triggers and counts of writes. */
     public void observe(Events source) {
         events = source;
     }
@@ -83,7 +85,7 @@ public final class Injector implements AutoCloseable {
         return events;
     }
 
-    /** The time on the log's clock. */
+    /** Returns the time on the log's clock. */
     public long nanos() {
         return log.nanos();
     }
@@ -97,13 +99,15 @@ public final class Injector implements AutoCloseable {
         return inject(intent, new Random(seed));
     }
 
-    /** The same with its own random source. */
+    /** Injects a fault as {@link #inject(Fault)} does, with the given random source. */
     public Injection inject(Fault intent, Random chance) {
         awaitRestarts();
         return inject(intent, chance, List.of(), null, () -> {});
     }
 
     /**
+     * Injects a fault that is a step of a plan.
+     *
      * @param named the nodes of the events that the fault follows, the latest first
      * @param struck runs when the fault is in place, before it is verified
      */
@@ -127,7 +131,10 @@ public final class Injector implements AutoCloseable {
         }
     }
 
-    /** Whoever is found to lead is the leader for all of an intent. */
+    /**
+     * Returns the scope in which one fault's roles are resolved. The first leader that is found stays the leader for
+     * all of them.
+     */
     private Scope scope(Random chance, List<String> named) {
         Map<String, String> ofEvents = Alias.ofEvents(named, cluster.nodes());
         AtomicReference<@Nullable String> leader = new AtomicReference<>();
@@ -139,7 +146,7 @@ public final class Injector implements AutoCloseable {
                 alias -> ofEvents.containsKey(alias) ? ofEvents.get(alias) : events.node(alias));
     }
 
-    /** Leaves a fault out, and logs why. */
+    /** Logs a fault as skipped, with the reason. */
     public void skip(Fault intent, String reason, FaultLog.@Nullable Armed armed) {
         skipped(ids.incrementAndGet(), intent, intent, reason, armed);
     }
@@ -149,14 +156,14 @@ public final class Injector implements AutoCloseable {
         healAll(null);
     }
 
-    /** The same ahead of their time, for a reason that the log records. Not API. */
+    /** Heals all active faults, the newest first. A reason marks them as healed early in the log. Not API. */
     public void healAll(@Nullable String reason) {
         List<Injection> newestFirst = new ArrayList<>(open);
         Collections.reverse(newestFirst);
         newestFirst.forEach(injection -> injection.close(reason));
     }
 
-    /** The active injections. */
+    /** Returns the active injections. */
     public List<Injection> open() {
         return List.copyOf(open);
     }
@@ -166,7 +173,7 @@ public final class Injector implements AutoCloseable {
         healAll();
     }
 
-    /** How long the oldest injection in progress has taken so far; zero when there is none. */
+    /** Returns how long the oldest injection in progress has taken so far, or zero if there is none. */
     public Duration atWork() {
         long now = System.nanoTime();
         return underWay.values().stream()
@@ -175,7 +182,7 @@ public final class Injector implements AutoCloseable {
                 .orElse(Duration.ZERO);
     }
 
-    /** A fault made fast to the cluster, with its number and its lines. */
+    /** A fault whose roles have been resolved to nodes, with its id and its lines before and after that. */
     private record Attempt(int id, String intent, String fault, Effect effect, FaultLog.@Nullable Armed armed) {
         FaultLog.Entry entry(
                 FaultLog.Phase phase, long begunNanos, long nanos, Evidence evidence, @Nullable String reason) {
@@ -208,7 +215,7 @@ public final class Injector implements AutoCloseable {
             FaultLog.Entry entry = attempt.entry(FaultLog.Phase.INSTALLED, begun, nanos, evidence, null);
             Injection injection = new Injection(this, entry, attempt.effect());
             open.add(injection);
-            // Whoever hears of it must not find it under way still.
+            // Mark the installation as finished before the log's listeners are notified.
             underWay.remove(attempt.effect());
             write(entry);
             return injection;
@@ -220,8 +227,8 @@ public final class Injector implements AutoCloseable {
     }
 
     /**
-     * False if the fault could not be undone and is still active. Healing is then retried, at the latest when all
-     * faults are healed.
+     * Heals a fault, and logs the outcome. Returns false if the fault could not be undone and is still active. Healing
+     * is then retried, at the latest when all faults are healed.
      */
     boolean heal(Injection injection, Effect effect, @Nullable String whyEarly) {
         boolean undone = false;
@@ -258,7 +265,10 @@ public final class Injector implements AutoCloseable {
         return undone;
     }
 
-    /** Undoes what had begun; what cannot be undone now is tried again when everything is healed. */
+    /**
+     * Undoes and logs an installation that did not succeed. If the undo fails, it is retried when all faults are
+     * healed.
+     */
     private Injection givenUp(
             Attempt attempt, long begunNanos, FaultLog.Phase phase, Evidence evidence, String reason) {
         boolean undone = undo(attempt.effect());
@@ -296,7 +306,7 @@ public final class Injector implements AutoCloseable {
             supervisor.release(effect);
             return true;
         } catch (IOException | RuntimeException e) {
-            // The failure that led here is the one to tell.
+            // The caller reports the original failure, not this one.
             return false;
         }
     }

@@ -47,8 +47,8 @@ public record Plan(List<Step> steps) {
         /** The moment at which the injection of the step before begins. */
         WITH,
         /**
-         * The same moment as {@link #WITH}. Once this fault has struck, the step before is healed early, and so are the
-         * steps that that one is {@code with}.
+         * The moment at which the injection of the step before begins. Once this fault has taken effect, the step
+         * before is healed early, and so are the steps that that one is {@code with}.
          */
         INSTEAD
     }
@@ -216,7 +216,7 @@ public record Plan(List<Step> steps) {
         return new Plan(both);
     }
 
-    /** The same plan, shifted later. */
+    /** Returns this plan, delayed by a pause. */
     public Plan after(Duration pause) {
         return new Plan(steps.stream()
                 .map(step -> step.start() == Start.AT ? step.withTimes(step.at().plus(pause), step.hold()) : step)

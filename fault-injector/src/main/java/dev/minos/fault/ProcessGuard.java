@@ -62,7 +62,10 @@ public final class ProcessGuard implements AutoCloseable {
         return guard;
     }
 
-    /** The same for a testbed whose own shutdown hook terminates its processes and then closes this guard. */
+    /**
+     * Starts the guard's process without a shutdown hook, for a testbed whose own hook terminates its processes and
+     * then closes this guard.
+     */
     public static ProcessGuard startUnhooked() throws IOException {
         return new ProcessGuard();
     }

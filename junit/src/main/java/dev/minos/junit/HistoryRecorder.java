@@ -38,8 +38,8 @@ import org.opentest4j.AssertionFailedError;
  * history.assertLinearizable();
  * }</pre>
  *
- * <p>Any thread may call it; operations of several threads are recorded as concurrent. Give every write a value of its
- * own: then any number of operations is decided quickly. An operation that throws is indeterminate;
+ * <p>Any thread may call it; operations of several threads are recorded as concurrent. Give every write a unique value:
+ * then any number of operations is decided quickly. An operation that throws is indeterminate;
  * {@link DidNotHappenException} says that it definitely failed.
  */
 public final class HistoryRecorder {
@@ -48,7 +48,7 @@ public final class HistoryRecorder {
     private final Model<?> model;
     private final long originNanos = System.nanoTime();
     private final ThreadLocal<Integer> process = ThreadLocal.withInitial(this::newProcess);
-    // All under this object's lock; the order of the calls is that of the events.
+    // This object's lock guards the following fields, so events are recorded in the order of the calls.
     private final HistoryBuilder events = History.builder();
     private CheckOptions options;
     private int processes;
@@ -61,19 +61,22 @@ public final class HistoryRecorder {
     }
 
     /**
-     * For keys with values: a map, a cache, a register, a store. It is empty at first; for one that is not, use
-     * {@link Models#beginningWith}.
+     * Returns a recorder for keys with values, such as a map, a cache or a register. The object must be empty at first;
+     * otherwise use {@link Models#beginningWith}.
      */
     public static HistoryRecorder ofMap() {
         return new HistoryRecorder(Models.KV);
     }
 
-    /** For what a model describes: {@code mutex}, {@code queue}, {@code counter}, {@code set}, … ({@link Models}). */
+    /**
+     * Returns a recorder for one of the built-in {@link Models}, such as {@code mutex}, {@code queue}, {@code counter}
+     * or {@code set}.
+     */
     public static HistoryRecorder of(String model) {
         return new HistoryRecorder(Models.named(model));
     }
 
-    /** For what a model of yours describes. */
+    /** Returns a recorder for your own model. */
     public static HistoryRecorder of(Model<?> model) {
         return new HistoryRecorder(model);
     }
@@ -84,23 +87,29 @@ public final class HistoryRecorder {
         return this;
     }
 
-    /** A read that returns what the key holds, null where it is absent. */
+    /** Records a read. The operation returns the key's value, or null if it is absent. */
     public <T extends @Nullable Object> T read(@Nullable Object key, Callable<T> operation) throws Exception {
         return call(Operation.READ, key, null, operation);
     }
 
-    /** A write. It returns nothing, the previous value or a version; a model of yours gets that as the result. */
+    /**
+     * Records a write. The operation returns nothing, the previous value or a version; your own model gets that as the
+     * result.
+     */
     public <T extends @Nullable Object> T write(@Nullable Object key, @Nullable Object value, Callable<T> operation)
             throws Exception {
         return call(Operation.WRITE, key, value, operation);
     }
 
-    /** Deletes the key. It returns nothing, the previous value or whether there was one. */
+    /** Records a delete. The operation returns nothing, the previous value or whether there was one. */
     public <T extends @Nullable Object> T delete(@Nullable Object key, Callable<T> operation) throws Exception {
         return call(Operation.DELETE, key, null, operation);
     }
 
-    /** A compare-and-set, which returns whether it set. An expected value of null is an absent key. */
+    /**
+     * Records a compare-and-set. The operation returns whether it set the value. An expected value of null means an
+     * absent key.
+     */
     public boolean cas(
             @Nullable Object key, @Nullable Object expected, @Nullable Object value, Callable<Boolean> operation)
             throws Exception {
@@ -122,11 +131,11 @@ public final class HistoryRecorder {
     }
 
     /**
-     * An operation of the model, such as {@code acquire} of a lock or {@code enqueue} of a queue.
+     * Records an operation of the model, such as {@code acquire} of a lock or {@code enqueue} of a queue.
      *
-     * @param key the object that it applies to, where there are several; null where there is one
-     * @param argument what it is given, null for nothing
-     * @param operation performs it; what it returns is recorded as its result
+     * @param key the object that the operation applies to; null if there is only one
+     * @param argument the operation's argument; null if it has none
+     * @param operation performs the operation; its return value is recorded as the result
      */
     public <T extends @Nullable Object> T call(
             String f, @Nullable Object key, @Nullable Object argument, Callable<T> operation) throws Exception {
@@ -143,7 +152,10 @@ public final class HistoryRecorder {
         return result;
     }
 
-    /** A built-in model cannot tell anything from an object of a client library that a write or a delete returns. */
+    /**
+     * Returns whether a write or a delete returned an object of a client library, which a built-in model cannot
+     * interpret.
+     */
     private boolean isResponseObject(String f, @Nullable Object result) {
         if (!(f.equals(Operation.WRITE) || f.equals(Operation.DELETE))
                 || !ConfiguredModel.of(model).isBuiltIn()) {
@@ -169,7 +181,10 @@ public final class HistoryRecorder {
         return caller;
     }
 
-    /** The caller may be a thread whose exceptions never reach the test. */
+    /**
+     * Keeps the exception for {@link #assertLinearizable}, because the calling thread's exceptions may never reach the
+     * test.
+     */
     private synchronized RuntimeException remembered(RuntimeException refusal) {
         unrecorded = refusal;
         return refusal;
@@ -194,7 +209,7 @@ public final class HistoryRecorder {
         }
     }
 
-    /** Whoever does not know what became of an operation goes on as somebody else: it may yet happen. */
+    /** Records the operation as indeterminate. It may still take effect, so its thread continues as a new process. */
     private void unknown(int caller) {
         synchronized (this) {
             now().info(caller, "it threw");
@@ -207,30 +222,30 @@ public final class HistoryRecorder {
     }
 
     private HistoryBuilder now() {
-        // What comes behind a verdict needs another one, be it only the end of an operation.
+        // Any event after a verdict needs a new verdict, even if it only completes an operation.
         judged = false;
         return events.at(System.nanoTime() - originNanos);
     }
 
-    /** The history so far. Operations in progress are included as indeterminate. */
+    /** Returns the history so far. Operations in progress are included as indeterminate. */
     public synchronized History history() {
         return events.snapshot();
     }
 
-    /** Whether any operation has been attempted. */
+    /** Returns whether any operation has been attempted. */
     synchronized boolean isUsed() {
         return processes > 0;
     }
 
-    /** Whether the verdict has been requested. */
+    /** Returns whether the verdict has been requested. */
     synchronized boolean isJudged() {
         return judged;
     }
 
     /**
-     * Fails with a sentence, a picture and the path of the recorded history when what was recorded is not linearizable,
-     * when it cannot be decided, and when there is a {@link Doubt}, for instance because nothing was observed.
-     * It also fails if an operation could not be recorded, even if the test caught that exception.
+     * Asserts that the recorded history is linearizable. A failure has a sentence, a picture and the path of the
+     * history. The assertion also fails if the check is inconclusive, if there is a {@link Doubt} (for instance because
+     * nothing was observed), or if an operation could not be recorded, even if the test caught that exception.
      */
     public void assertLinearizable() {
         CheckOptions wanted;
@@ -264,7 +279,7 @@ public final class HistoryRecorder {
         return String.join(System.lineSeparator(), lines);
     }
 
-    /** Keeps the history for {@code minos check}. */
+    /** Saves the history for {@code minos check}, and returns a line that says where. */
     private String kept(History recorded) {
         try {
             Path directory = Files.createDirectories(Path.of("target", "minos-histories"));

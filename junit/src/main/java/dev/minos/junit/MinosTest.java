@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * A test that runs a scenario before its own statements, as {@code minos run} does, and has its verdict:
+ * Marks a test that first runs a scenario, as {@code minos run} does. The run's verdict decides what follows:
  * <ul>
  *   <li>as expected: the statements of the test follow, which may inspect the {@link dev.minos.scenario.RunResult} that
  *     they take as a parameter;
@@ -20,9 +20,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  *   <li>the testbed itself failed: the test ends with that exception, an error and no failure.
  * </ul>
  *
- * <p>JUnit's {@code @Timeout} is for the statements of the test alone; a scenario has its own time limits.
+ * <p>JUnit's {@code @Timeout} applies only to the statements of the test; a scenario has its own time limits.
  *
- * <p>Where tests run in parallel these run one after the other: two clusters at once would compete for processors.
+ * <p>These tests never run in parallel with each other, because two clusters at once would compete for processors.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
@@ -40,21 +40,21 @@ public @interface MinosTest {
     /** The duration of the fault phase, such as {@code 10s}, in place of the scenario's own time. */
     String time() default "";
 
-    /** Number of nodes in place of the scenario's; 0 leaves it. */
+    /** The number of nodes; 0 keeps the scenario's. */
     int nodes() default 0;
 
-    /** Number of clients in place of the scenario's; 0 leaves it. */
+    /** The number of clients; 0 keeps the scenario's. */
     int clients() default 0;
 
     /**
-     * What is tested, as {@code minos run --system} takes it: Minos' own nodes, the file that describes a store, or the
-     * name of a {@link dev.minos.system.SystemFactory} of yours.
+     * The system under test, as {@code minos run --system} takes it: Minos' own nodes, the file that describes a store,
+     * or the name of a {@link dev.minos.system.SystemFactory} of yours.
      */
     String system() default "minos";
 
     /** Whether the test is skipped where its faults cannot be injected. By default it fails, since it has tested nothing. */
     boolean skipIfUnavailable() default false;
 
-    /** Where the run is kept: its history, its logs, its report. */
+    /** The directory that keeps the run's history, logs and report. */
     String out() default "target/minos-runs";
 }

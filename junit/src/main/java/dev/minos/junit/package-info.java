@@ -1,8 +1,7 @@
 /**
- * Minos in your own tests. There are two entry points: {@link dev.minos.junit.MinosTest} runs a scenario against a
- * cluster, and its verdict is the test's; {@link dev.minos.junit.HistoryRecorder} records what a test does with an
- * object of its own (a map, a lock, a queue), which must then have been linearizable. docs/guides/in-your-own-tests.md
- * shows both.
+ * The JUnit extension, with two entry points. {@link dev.minos.junit.MinosTest} runs a scenario against a cluster, and
+ * gives the test its verdict. {@link dev.minos.junit.HistoryRecorder} records a test's operations on an object, such as
+ * a map, a lock or a queue, and asserts that they were linearizable. docs/guides/in-your-own-tests.md shows both.
  */
 @NullMarked
 package dev.minos.junit;

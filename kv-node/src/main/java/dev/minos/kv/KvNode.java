@@ -13,7 +13,7 @@ import java.net.InetSocketAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A whole node in this process: store, Raft, HTTP. Started and closed by one thread. */
+/** A whole node in this process: its store, its Raft server and its HTTP server. One thread starts and closes it. */
 public final class KvNode implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(KvNode.class);
 
@@ -31,7 +31,7 @@ public final class KvNode implements AutoCloseable {
      * Starts a node; when this returns it listens, though it may not know a leader yet.
      *
      * @param ending notified when the node cannot continue
-     * @throws StartException in one sentence; nothing is left running
+     * @throws StartException with the reason in one sentence; nothing is left running
      */
     public static KvNode start(NodeConfig config, Ending ending) throws StartException {
         return start(config, config.self(), ending);
@@ -46,15 +46,15 @@ public final class KvNode implements AutoCloseable {
         return raft;
     }
 
-    /** Where it listens for HTTP. */
+    /** Returns the address on which the node listens for HTTP. */
     public InetSocketAddress http() {
         return parts.httpAddress();
     }
 
     /**
-     * Becomes a member of the cluster that it was configured to join, unless it is one already.
+     * Joins the cluster that {@code --join} names, unless this node is already a member.
      *
-     * @throws StartException when the cluster rejects it, or sends nothing for a minute
+     * @throws StartException if the cluster rejects the node, or sends nothing for a minute
      */
     void join() throws StartException, IOException, InterruptedException {
         new AddressChange(config, parts.data(), parts.peers()).announce(raft);
@@ -84,7 +84,10 @@ public final class KvNode implements AutoCloseable {
         }
     }
 
-    /** The last member of a cluster has no one to ask, and the only copy of its data. */
+    /**
+     * Throws unless this node is the last member of the cluster that it is to join. Such a member has no other to ask,
+     * and the only copy of the data.
+     */
     private void requireOwnCluster() throws StartException {
         boolean namesAnother = config.join().stream()
                 .map(address -> parts.peers()
@@ -121,7 +124,7 @@ public final class KvNode implements AutoCloseable {
         parts.close();
     }
 
-    /** Why a node did not start, in one sentence, and the corresponding exit code. */
+    /** The failure of a node's start, with its reason in one sentence and its exit code. */
     public static final class StartException extends Exception {
         private static final long serialVersionUID = 1;
 

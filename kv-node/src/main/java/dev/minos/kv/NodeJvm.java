@@ -12,8 +12,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The flags of a JVM that runs a node: small, and quick to start. With a class archive a node starts in half the time;
- * it is created once per build, with the class path that the nodes will have (jars only). The flags are listed in the
+ * Chooses the JVM flags that keep a node small and quick to start. A class archive halves the start-up time. It is
+ * created once per build, with the class path that the nodes will have (jars only). The flags are listed in the
  * resource {@code jvm-flags}, which the launcher reads too.
  */
 public final class NodeJvm {
@@ -27,12 +27,19 @@ public final class NodeJvm {
 
     private NodeJvm() {}
 
-    /** @param archive the class archive; left out where the file does not exist */
+    /**
+     * Returns the flags for a short-lived node.
+     *
+     * @param archive the class archive; left out if the file does not exist
+     */
     public static List<String> flags(Path archive) {
         return using(archive, listed("short-lived", "quick-compiler"));
     }
 
-    /** For a node under sustained load: more heap, and the optimising compiler where it has a core to itself. */
+    /**
+     * Returns the flags for a node under sustained load: more heap, and the optimising compiler if it has a core to
+     * itself.
+     */
     public static List<String> servingFlags(Path archive) {
         return servingFlags(archive, Runtime.getRuntime().availableProcessors());
     }
@@ -41,7 +48,7 @@ public final class NodeJvm {
         return using(archive, cores < CORES_FOR_OPTIMISING ? listed("serving", "quick-compiler") : listed("serving"));
     }
 
-    /** Flags for {@code NodeMain --train DIR}, which writes the archive when it ends. */
+    /** Returns the flags for {@code NodeMain --train DIR}, which writes the archive when it ends. */
     public static List<String> trainingFlags(Path archive) {
         List<String> flags = listed("short-lived", "quick-compiler");
         flags.add((HAS_AOT_CACHE ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=") + archive);
@@ -79,7 +86,7 @@ public final class NodeJvm {
         return flags;
     }
 
-    /** A node inherits these variables, and a JVM with two collectors does not start. */
+    /** Returns whether a variable that the node inherits chooses a garbage collector. A JVM with two does not start. */
     private static boolean inheritsCollector() {
         return Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
                 .anyMatch(name -> System.getenv().getOrDefault(name, "").matches("(?s).*-XX:\\+Use\\w+GC\\b.*"));

@@ -1,6 +1,6 @@
 /**
- * A KV node: HTTP in front of Raft in front of a store. Start reading at {@link dev.minos.kv.NodeMain}, then
- * {@link dev.minos.kv.KvNode}, which ties the three together.
+ * A node of the key-value store, in three layers: HTTP, Raft and the store. Start at {@link dev.minos.kv.NodeMain},
+ * then {@link dev.minos.kv.KvNode}, which ties the layers together.
  */
 @NullMarked
 package dev.minos.kv;

@@ -30,7 +30,7 @@ record Hunted(PlantedBug bug, List<Hunter.Trial> trials) {
         return new Hunted(bug, trials);
     }
 
-    /** The same from what an earlier hunt left behind. */
+    /** Returns the result of an earlier hunt, from the runs that it recorded. */
     static Hunted recorded(PlantedBug bug, Hunter hunter) throws IOException {
         List<Hunter.Trial> trials = new ArrayList<>();
         for (Hunter.Trial trial : hunter.recorded(bug.getClass().getName())) {

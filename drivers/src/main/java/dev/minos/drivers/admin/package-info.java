@@ -1,7 +1,6 @@
 /**
- * A store's own operations as faults. {@link Operation} is what the file says; {@link OperationEffect} runs one.
- *
- * <p>Scenarios and searches schedule such an operation, for example a compaction, like any other fault.
+ * A store's own administrative operations, such as a compaction, which scenarios and searches schedule like any other
+ * fault. Start at {@link Operation}, which the system file describes; {@link OperationEffect} runs one.
  */
 @NullMarked
 package dev.minos.drivers.admin;

@@ -267,7 +267,10 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
         return network.address(node, node);
     }
 
-    /** The same for another port; the client port if its number is unknown. */
+    /**
+     * Returns the address at which clients reach a named port of a node, or the client port if that port's number is
+     * unknown.
+     */
     protected final InetSocketAddress address(String node, String port) {
         InetAddress host = project.subnet()
                 .address(layout.owner(layout.provider(node, port)).id());

@@ -10,24 +10,24 @@ import java.util.function.Supplier;
 
 /** A client that can also show the preflight what it sent and received. */
 public interface DriverClient extends SystemClient {
-    /** What came of a request. The exchange is put into words only for the preflight. */
+    /** The outcome of a request. The exchange is formatted only if the preflight asks for it. */
     record Completion(Reply reply, Supplier<Exchange> exchange) {
         public static Completion of(Exchange exchange) {
             return new Completion(exchange.reply(), () -> exchange);
         }
 
-        /** A definite failure: the request never left the client. */
+        /** Returns a definite failure for a request that never left the client. */
         public static Completion notSent(Request request, String node, String location, IOException why) {
             return failed(request, node, location, Sends.notSent(String.valueOf(why.getMessage())));
         }
 
-        /** The same with the whole error. */
+        /** Returns a definite failure with exactly this error, for a request that was not sent. */
         public static Completion failed(Request request, String node, String location, String error) {
             Exchange.Response none = Exchange.Response.none(error);
             return of(new Exchange(request, node, location, "nothing", none, null, Reply.fail(error, null)));
         }
 
-        /** For a request that the file does not describe, and that was therefore not sent. */
+        /** Returns the outcome of a request that the file does not describe, and that was therefore not sent. */
         public static Completion unsupported(Request request, String node) {
             return of(Exchange.unsupported(request, node));
         }

@@ -9,11 +9,11 @@ import java.util.function.BiFunction;
  * A value of {@code driver} in a system file.
  *
  * @param keys the top-level keys that this driver reads
- * @param ports those of a file that declares none; the first is the port of an endpoint
+ * @param ports the ports of a file that declares none; the first is the port of an endpoint
  */
 public record DriverKind(
         String name, List<String> keys, List<Port> ports, BiFunction<YamlMap, NodeShape, Driver> reader) {
-    /** Reads those keys; a mistake is thrown with its line. It must not connect to anything. */
+    /** Reads this driver's keys, and throws a mistake with its line. It must not connect to anything. */
     public Driver read(YamlMap file, NodeShape node) {
         return reader.apply(file, node);
     }

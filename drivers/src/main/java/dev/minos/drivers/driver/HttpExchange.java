@@ -316,7 +316,7 @@ public final class HttpExchange implements AutoCloseable {
         return addressOf(location, InetSocketAddress::new);
     }
 
-    /** The same, with another resolver of hosts and ports. */
+    /** Returns the host and port of a redirect's target, as the given resolver maps them. */
     public static InetSocketAddress addressOf(URI location, BiFunction<String, Integer, InetSocketAddress> resolver) {
         String authority = location.getRawAuthority();
         int colon = authority.indexOf(':');

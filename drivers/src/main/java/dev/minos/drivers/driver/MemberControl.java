@@ -31,7 +31,7 @@ public abstract class MemberControl implements RaftControl {
         this.tellsLeader = tellsLeader;
     }
 
-    /** The store's identifier of each node that is a member. */
+    /** Returns the store's identifier of each node that is a member. */
     protected abstract Map<String, String> list(String asked) throws IOException;
 
     protected abstract void requestRemoval(String leader, String node, String member) throws IOException;
@@ -75,7 +75,7 @@ public abstract class MemberControl implements RaftControl {
         }
     }
 
-    /** The leader of the highest term; any ready node if the file names no leader. */
+    /** Returns the leader of the highest term, or any ready node if the file does not say how to find the leader. */
     private String leader() throws IOException {
         List<NodeStatus> ready = new ArrayList<>();
         for (String node : nodes.names()) {

@@ -13,7 +13,7 @@ public interface Nodes {
     /** Where the testbed reaches a port of a node, whatever faults are active. */
     InetSocketAddress address(String node, String port);
 
-    /** The same for the first client port. */
+    /** Returns the address at which the testbed reaches the first client port of a node, whatever faults are active. */
     InetSocketAddress address(String node);
 
     /** Where the testbed reaches an address that a node announces; unresolved if nowhere. */

@@ -1,6 +1,6 @@
 /**
- * Faults in a cluster that is already running, through the commands of its system file. {@link FaultCommands} is what
- * the file says; {@link ExternalFaults} applies it to one cluster.
+ * Injects faults into an external cluster with the commands of its system file. Start at {@link FaultCommands}, which
+ * holds the commands; {@link ExternalFaults} applies them to one cluster.
  */
 @NullMarked
 package dev.minos.drivers.external;

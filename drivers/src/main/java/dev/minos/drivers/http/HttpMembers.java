@@ -56,7 +56,8 @@ final class HttpMembers extends MemberControl implements Traced {
                     .filter(name -> name.equals(node) || listed.contains(name))
                     .toList();
         });
-        // The new node may ask any member for the configuration, and exit if that does not name it.
+        // Wait until all members list the new node. It may ask any of them for the configuration, and exit if that does
+        // not name it.
         if (add != null) {
             boolean ignored = Waiting.until(
                     () -> members.stream().noneMatch(member -> !member.equals(node) && lacks(member, node)), SPREAD);

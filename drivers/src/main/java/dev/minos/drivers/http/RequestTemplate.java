@@ -130,7 +130,7 @@ public record RequestTemplate(
         return request(path.fill(values), values);
     }
 
-    /** The same, to where a redirect has pointed. */
+    /** Builds the request for a given target, such as that of a redirect. */
     public ClassicHttpRequest request(String target, Map<String, String> values) {
         ClassicHttpRequest request = new BasicClassicHttpRequest(method, target);
         headers.forEach((name, value) -> request.setHeader(name, value.fill(values)));

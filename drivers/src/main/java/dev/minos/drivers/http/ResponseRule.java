@@ -13,20 +13,20 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an answer means that meets every condition of this rule.
+ * A rule of a system file that gives a meaning to the responses that meet all its conditions.
  *
- * <p>Places are JSON pointers, in which {@code {key}} stands for the key that was asked for.
+ * <p>Places in the body are JSON pointers, in which {@code {key}} stands for the requested key.
  *
- * @param statuses such as {@code 200} or {@code 4xx}; empty for any
- * @param has places in the JSON of the body that are there and not null
- * @param lacks places that are not
- * @param where what is written at some places
- * @param contains a piece of the body; null for any
- * @param is the whole body; null for any
- * @param value where the value stands: a place in the JSON; null for the whole body
- * @param version where the version of the key stands: a place in the JSON or {@code header:NAME}; null for nowhere
+ * @param statuses the status codes, such as {@code 200} or {@code 4xx}; empty for any
+ * @param has the places that must exist and not be null
+ * @param lacks the places that must be missing or null
+ * @param where the text that some places must have
+ * @param contains a text that the body must contain; null for any body
+ * @param is the text that the body must equal; null for any body
+ * @param value the place of the value; null for the whole body
+ * @param version the place of the key's version, or {@code header:NAME}; null if there is none
  * @param because why the rule is right, which silences the warning about it; null if the file does not say
- * @param location file and line
+ * @param location the rule's file and line
  */
 public record ResponseRule(
         List<String> statuses,
@@ -53,19 +53,19 @@ public record ResponseRule(
         where = Map.copyOf(where);
     }
 
-    /** What became of the request. */
+    /** The outcome of the request. */
     public enum Meaning {
-        /** Done; a read found a value. */
+        /** The request succeeded; a read found a value. */
         OK,
         /** There is no such key: a read found none, a delete had nothing to do, a compare-and-set was refused. */
         ABSENT,
         /** A compare-and-set was refused, because the key has another value. */
         MISMATCH,
-        /** Certainly not done. */
+        /** The request definitely failed. */
         FAIL,
-        /** Perhaps done, or still to be done. */
+        /** The request is indeterminate: it may have taken effect, or may still do so. */
         UNKNOWN,
-        /** Not done; the same request is to be sent to the address in the {@code Location} header. */
+        /** The request had no effect, and is to be sent to the address in the {@code Location} header. */
         REDIRECT,
         /** The events that a watch asks for are no longer kept. */
         COMPACTED;
@@ -84,7 +84,7 @@ public record ResponseRule(
                 && (contains == null || answer.body().contains(contains));
     }
 
-    /** The rule as the preflight shows it, in the notation of the file. */
+    /** Returns the rule as the preflight shows it, in the notation of the file. */
     Exchange.Rule shown() {
         List<String> parts = new ArrayList<>();
         show(parts, "status", statuses);
@@ -113,7 +113,10 @@ public record ResponseRule(
         }
     }
 
-    /** Whether it takes every response of a status to be a definite failure although a timeout may have that status. */
+    /**
+     * Returns whether the rule takes every response of a status for a definite failure, although a timeout may have
+     * that status.
+     */
     boolean takesTimeoutsForFailures() {
         return means == Meaning.FAIL
                 && because == null
@@ -125,12 +128,16 @@ public record ResponseRule(
                         || statuses.stream().anyMatch(status -> status.matches("5xx|500|502|503|504|408")));
     }
 
-    /** Whether it fits only some statuses. */
+    /** Returns whether the rule matches only some statuses. */
     boolean namesStatus() {
         return !statuses.isEmpty();
     }
 
-    /** What the client knows now; an answer whose value cannot be read tells nothing. */
+    /**
+     * Returns the reply that a matching response means.
+     *
+     * @throws IllegalArgumentException if the response's value cannot be read
+     */
     Reply reply(Request request, HttpExchange.Answer answer, Body body, String node) {
         boolean reads = !request.changes();
         return switch (means) {
@@ -149,7 +156,7 @@ public record ResponseRule(
         if (request instanceof Request.Page) {
             return Reply.page(new Reply.Page(List.of(), false), -1, node);
         }
-        // That a key is not there says nothing of what became of a write to it.
+        // An absent key says nothing about the outcome of a write to it.
         return request instanceof Request.Read || request instanceof Request.Delete
                 ? Reply.ok(null, version, node)
                 : Reply.info(Excerpt.ofError(answer.status(), answer.body()), node);
@@ -166,7 +173,7 @@ public record ResponseRule(
     }
 
     private @Nullable String value(HttpExchange.Answer answer, Body body) {
-        // Only an explicit null: a pointer that finds nothing is more likely misspelled.
+        // Only an explicit null means an absent key: a pointer that finds nothing is more likely misspelled.
         if (value != null && body.node(value).isNull()) {
             return null;
         }

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends described requests to one node and follows its redirects, which say that nothing has been done. A response that
- * no rule explains is indeterminate, unless the request changes nothing. Belongs to one thread.
+ * Sends described requests to one node and follows its redirects, which mean that the request had no effect. A response
+ * that no rule explains is indeterminate, unless the request changes nothing. Belongs to one thread.
  */
 final class Transport implements AutoCloseable {
     private static final int MOST_REDIRECTS = 3;
@@ -65,7 +65,7 @@ final class Transport implements AutoCloseable {
     /** One HTTP request as it is about to be sent, or was sent last. */
     record Hop(RequestTemplate ask, Map<String, String> values, InetSocketAddress target, String path) {}
 
-    /** The last hop of a request, and what came of it. */
+    /** The last hop of a request, and its outcome. */
     record Call(
             Hop hop, Exchange.Response response, @Nullable ResponseRule rule, Reply reply) {
         boolean isOk() {
@@ -76,12 +76,18 @@ final class Transport implements AutoCloseable {
             return new Call(hop, response, rule, other);
         }
 
-        /** For a request that only prepares another: whatever became of it, the other was not sent. */
+        /**
+         * Turns the outcome of a preparatory request into a definite failure of the request that it prepares, which was
+         * never sent.
+         */
         Call asDefiniteFailure() {
             return with(Reply.fail(String.valueOf(reply.error()), reply.node()));
         }
 
-        /** The same, and never a mismatch, which a history takes for an observation of the key. */
+        /**
+         * Returns a definite failure for the request that this one prepares. It is never a mismatch, which a history
+         * takes for an observation of the key.
+         */
         Call notSent(String why) {
             return with(Reply.fail(Sends.notSent(why), reply.node()));
         }
@@ -110,7 +116,7 @@ final class Transport implements AutoCloseable {
         return send(request, new Hop(ask, all, target, ask.path().fill(all)), success);
     }
 
-    /** A call as the preflight shows it. */
+    /** Returns a call as the preflight shows it. */
     Exchange shown(Request request, Call call) {
         Hop hop = call.hop();
         ResponseRule rule = call.rule();

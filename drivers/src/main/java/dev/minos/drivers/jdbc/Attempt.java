@@ -124,7 +124,7 @@ final class Attempt {
         return false;
     }
 
-    /** The same for a write that has no condition, so that changing nothing is an error. */
+    /** Runs the statements of an unconditional write as {@link #update} does, and throws if none changes a row. */
     void write(Connection connection, List<Sql> alternatives, Map<String, ?> values) throws SQLException {
         if (!update(connection, alternatives, values)) {
             throw new SQLException("the statement changed no row");

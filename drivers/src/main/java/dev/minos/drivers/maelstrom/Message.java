@@ -48,7 +48,7 @@ final class Message {
         this.passage = passage;
     }
 
-    /** The same for a wait, without the parsed body, which is ten times the size of the text. */
+    /** Returns a copy of this message for a wait, without the parsed body, which is ten times the size of the text. */
     Message waiting(Passage planned) {
         return new Message(origin, src, dest, line, null, planned);
     }

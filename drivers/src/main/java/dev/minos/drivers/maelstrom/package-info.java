@@ -1,4 +1,4 @@
-/** Maelstrom node programs as a system under test. Start at {@code MaelstromSystem}. Not API. */
+/** Runs Maelstrom node programs as a system under test. Start at {@code MaelstromSystem}. Not API. */
 @NullMarked
 package dev.minos.drivers.maelstrom;
 

@@ -22,7 +22,7 @@ record Finding(String location, String sentence, List<Exchange> exchanges) {
         return new Finding(rule == null ? last.location() : rule.location(), sentence, List.of(exchanges));
     }
 
-    /** The same, followed by the read that shows the effect of the last exchange. */
+    /** Returns this finding followed by the read that shows the effect of its last exchange. */
     Finding shownBy(Exchange read) {
         List<Exchange> all = new ArrayList<>(exchanges);
         all.add(read);

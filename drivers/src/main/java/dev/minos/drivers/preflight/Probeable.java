@@ -14,7 +14,9 @@ public interface Probeable {
      */
     boolean preflight(Preflight.Listener listener, BooleanSupplier stopped) throws DescriptionMismatchException;
 
-    /** The same for commands, which only print. Exchanges are put into words only if somebody takes them. */
+    /**
+     * Runs the preflight for a command that only prints. Exchanges are formatted only if {@code exchanges} is not null.
+     */
     default boolean probe(@Nullable Consumer<String> exchanges, Consumer<String> warnings, BooleanSupplier stopped)
             throws IOException {
         Preflight.Listener listener = new Preflight.Listener() {

@@ -1,4 +1,4 @@
-/** {@code driver: process}: the client is a program of the user. Start at {@code ProcessClient}. Not API. */
+/** The driver whose client is a user's program ({@code driver: process}). Start at {@code ProcessClient}. Not API. */
 @NullMarked
 package dev.minos.drivers.process;
 

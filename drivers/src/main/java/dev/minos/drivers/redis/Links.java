@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connections to the servers and Sentinels of a cluster, opened when needed, and the questions about who is the primary.
- * It connects only to the cluster's nodes, whatever address a server announces. Belongs to one thread.
+ * Opens connections to the servers and Sentinels of a cluster on demand, and finds the primary. It connects only to the
+ * cluster's nodes, whatever address a server announces. Belongs to one thread.
  */
 final class Links implements AutoCloseable {
     private final RedisDriver driver;
@@ -27,7 +27,7 @@ final class Links implements AutoCloseable {
      * A server's response to ROLE.
      *
      * @param primary the address of a replica's primary; null for a primary
-     * @param state of a replica's link to it
+     * @param state the state of a replica's link to its primary
      */
     record Role(@Nullable InetSocketAddress primary, String state, long offset) {
         boolean isPrimary() {
@@ -66,7 +66,7 @@ final class Links implements AutoCloseable {
         return connection;
     }
 
-    /** The primary according to a node's Sentinel or server, confirmed by the primary itself. */
+    /** Returns the primary according to a node's Sentinel or server, confirmed by the primary itself. */
     String primary(String home, long deadlineNanos) throws IOException {
         String named;
         if (driver.sentinel() != null) {
@@ -99,7 +99,10 @@ final class Links implements AutoCloseable {
         return response instanceof Long offset ? Math.max(0, offset) : 0;
     }
 
-    /** The node that a replica follows. Behind a proxy or NAT its address is unknown, and the others are asked. */
+    /**
+     * Returns the node that a replica follows. Behind a proxy or NAT that node's address is unknown, so the other nodes
+     * are asked for their roles.
+     */
     String followed(String replica, InetSocketAddress address, long deadlineNanos) throws IOException {
         String named = nodeAt(address);
         if (named != null) {
@@ -130,7 +133,7 @@ final class Links implements AutoCloseable {
         return named;
     }
 
-    /** The fields of SENTINEL MASTER, such as {@code flags} and {@code config-epoch}. */
+    /** Returns the fields of SENTINEL MASTER, such as {@code flags} and {@code config-epoch}. */
     Map<String, String> sentinelsView(String node, long deadlineNanos) throws IOException {
         Map<String, String> fields = new HashMap<>();
         if (askSentinel(node, "MASTER", deadlineNanos) instanceof List<?> flat) {
@@ -169,7 +172,7 @@ final class Links implements AutoCloseable {
         return Objects.requireNonNull(driver.sentinel());
     }
 
-    /** Unresolved, so that no name that a server announces is looked up. */
+    /** Returns an unresolved address, so that no name that a server announces is looked up. */
     private static InetSocketAddress address(List<?> hostAndPort) throws IOException {
         try {
             return InetSocketAddress.createUnresolved(
@@ -179,7 +182,7 @@ final class Links implements AutoCloseable {
         }
     }
 
-    /** The node to which a server has redirected a request; null if the address is not a node's. */
+    /** Returns the node to which a server has redirected a request, or null if the address is not a node's. */
     @Nullable
     String destination(String server, RedisRedirect redirect) {
         InetSocketAddress address = redirect.address();

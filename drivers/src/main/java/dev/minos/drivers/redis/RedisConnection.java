@@ -20,8 +20,8 @@ import redis.clients.jedis.util.RedisInputStream;
 import redis.clients.jedis.util.RedisOutputStream;
 
 /**
- * Jedis' protocol on one socket, which is never reconnected. RESP matches responses to commands by order only, so the
- * socket is closed as soon as a response is missing. Belongs to one thread.
+ * Speaks RESP through Jedis on one socket, which is never reconnected. RESP matches responses to commands by order
+ * only, so the socket is closed as soon as a response is missing. Belongs to one thread.
  *
  * <p>A response is a {@code String}, a {@code Long}, null, an {@link ErrorResponse}, or a list of these.
  */
@@ -89,7 +89,10 @@ final class RedisConnection implements AutoCloseable {
         }
     }
 
-    /** Before Redis 6, AUTH takes no user. Before Redis 7, Sentinel has no DEBUG, and is only slower without it. */
+    /**
+     * Sends one opening command, and tolerates old servers. Before Redis 6, AUTH takes no user. Before Redis 7,
+     * Sentinel has no DEBUG, and is only slower without it.
+     */
     private void greet(RedisCommand command, long deadlineNanos) throws IOException {
         try {
             require(command, deadlineNanos);
@@ -112,7 +115,11 @@ final class RedisConnection implements AutoCloseable {
         return (int) Math.min(Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(nanos) + 1);
     }
 
-    /** @throws IOException with a reason of a few words, if no complete response arrived */
+    /**
+     * Sends a command and returns the response.
+     *
+     * @throws IOException with a reason of a few words, if no complete response arrived
+     */
     @Nullable
     Object send(RedisCommand command, long deadlineNanos) throws IOException {
         this.deadlineNanos = deadlineNanos;
@@ -131,7 +138,7 @@ final class RedisConnection implements AutoCloseable {
         }
     }
 
-    /** The same for a command that must not fail. */
+    /** Sends a command and returns the response, but throws a {@link RejectedException} if that is an error. */
     @Nullable
     Object require(RedisCommand command, long deadlineNanos) throws IOException {
         Object response = send(command, deadlineNanos);
@@ -162,7 +169,7 @@ final class RedisConnection implements AutoCloseable {
         return response instanceof byte[] bytes ? new String(bytes, StandardCharsets.UTF_8) : response;
     }
 
-    /** A response in the notation of messages. */
+    /** Formats a response for a message. */
     static String shown(@Nullable Object response) {
         if (response instanceof List<?> elements) {
             return elements.stream().map(RedisConnection::shown).collect(Collectors.joining(", ", "[", "]"));

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RedisStatus {
     private static final Duration PATIENCE = Duration.ofMillis(800);
-    /** Errors that waiting does not end, and what to change. */
+    /** Maps words of Redis' errors that waiting does not end to advice for the user. */
     private static final Map<String, String> ADVICE = Map.of(
             "NOAUTH", "Add 'AUTH PASSWORD' to 'connect'.",
             "WRONGPASS", "Check the AUTH command under 'connect'.",
@@ -30,7 +30,7 @@ final class RedisStatus {
 
     private final RedisDriver driver;
     private final Nodes nodes;
-    /** What the latest status of each node said. */
+    /** The result of the latest status request to each node. */
     private final Map<String, Finding> findings = new ConcurrentHashMap<>();
 
     /** @param advice what the user must change; null if the node is ready, or waiting may help */
@@ -84,7 +84,7 @@ final class RedisStatus {
     }
 
     private static @Nullable String clustersObstacle(RedisConnection server, long deadlineNanos) throws IOException {
-        // While a cluster is being created, its future replicas are such primaries.
+        // While a cluster is being created, its future replicas are primaries without slots.
         if (String.valueOf(server.require(RedisCommand.of("CLUSTER", "NODES"), deadlineNanos))
                 .lines()
                 .anyMatch(line -> line.contains("myself,master") && line.endsWith("connected"))) {

@@ -37,7 +37,7 @@ import java.util.Set;
  * {@code systems/system.schema.json}.
  */
 public final class SystemFile {
-    /** The keys of every driver's file. */
+    /** The top-level keys that a file may have with any driver. */
     static final List<String> KEYS = Fields.concat(
             List.of(
                     "name",
@@ -116,7 +116,7 @@ public final class SystemFile {
                         List.copyOf(yaml.has("files") ? yaml.map("files").keys() : Set.of())));
     }
 
-    /** Empty for a file that starts its nodes. */
+    /** Returns the endpoints of an external cluster, or none if Minos or Compose starts the nodes. */
     private static Map<String, InetSocketAddress> endpoints(YamlMap yaml) {
         if (yaml.has(ComposeReader.KEY) && !yaml.has("command") && !yaml.has("endpoints")) {
             for (String key : Fields.concat(LaunchReader.KEYS, List.of("join", "faults"))) {
@@ -145,7 +145,7 @@ public final class SystemFile {
         if (endpoints.isEmpty()) {
             throw yaml.mistake("endpoints", "List at least one endpoint.");
         }
-        // 'join' belongs to the drivers that have it.
+        // Only some drivers have 'join', so it is not among the launch keys.
         for (String key : Fields.concat(LaunchReader.KEYS, List.of("join"))) {
             if (yaml.has(key)) {
                 throw yaml.mistake(

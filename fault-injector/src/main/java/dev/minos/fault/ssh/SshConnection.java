@@ -101,7 +101,7 @@ public final class SshConnection implements AutoCloseable {
         return open(host, SILENCE);
     }
 
-    /** The same; the host waits no longer than {@code silence} for a heartbeat. */
+    /** Logs in, and lets the host wait no longer than {@code silence} for a heartbeat. */
     static SshConnection open(RemoteHost host, Duration silence) throws IOException {
         for (Path file : List.of(host.key(), host.knownHosts())) {
             if (!Files.isReadable(file)) {
@@ -163,7 +163,10 @@ public final class SshConnection implements AutoCloseable {
         }
     }
 
-    /** The same; anything but exit code 0 is an exception that quotes what it printed. */
+    /**
+     * Runs a shell command and returns its output. An exit code other than 0 throws an exception that quotes the
+     * output.
+     */
     public String run(String command) throws IOException {
         return Shell.of(this).run(command);
     }

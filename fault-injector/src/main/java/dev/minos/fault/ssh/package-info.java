@@ -1,6 +1,6 @@
 /**
- * The same faults on other machines, over SSH: processes, links, disks and the files of a node's directory, behind the
- * same interfaces as on this machine. Start at {@link dev.minos.fault.ssh.RemoteHost}.
+ * Injects faults into the processes, links, disks and files of nodes on remote hosts, over SSH. It implements the same
+ * interfaces as the local faults. Start at {@link dev.minos.fault.ssh.RemoteHost}.
  */
 @NullMarked
 package dev.minos.fault.ssh;

@@ -1,4 +1,4 @@
-/** Checks the libraries of the project that runs the tests. This package is not API. */
+/** Checks the libraries of the project that runs the tests. Start at {@code HostLibraries}. Not API. */
 @NullMarked
 package dev.minos.junit.internal;
 

@@ -66,7 +66,7 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * A client with the default settings.
+     * Returns a client with the default settings.
      *
      * @param endpoints addresses of nodes, {@code http://127.0.0.1:8081} or {@code 127.0.0.1:8081}
      */
@@ -94,7 +94,7 @@ public final class KvClient implements AutoCloseable {
         }
 
         /**
-         * The bearer token that nodes require. It is sent to the endpoints, and to redirect targets with the same
+         * Sets the bearer token that nodes require. It is sent to the endpoints, and to redirect targets with the same
          * scheme.
          */
         public Builder token(String secret) {
@@ -105,31 +105,31 @@ public final class KvClient implements AutoCloseable {
             return this;
         }
 
-        /** The trusted authorities, and the client's own certificate if it has one, for https endpoints. */
+        /** Sets the trusted authorities, and the client's own certificate if it has one, for https endpoints. */
         public Builder tls(SSLContext context) {
             tls = context;
             return this;
         }
 
-        /** The level of reads that specify none. Default: consistent. */
+        /** Sets the level of reads that specify none. Default: consistent. */
         public Builder level(Level usual) {
             level = usual;
             return this;
         }
 
-        /** The time limit of a call, including retries. Default: 10 s. */
+        /** Sets the time limit of a call, including retries. Default: 10 s. */
         public Builder deadline(Duration time) {
             deadline = time;
             return this;
         }
 
-        /** How long to wait for one node's response before trying another. Default: 3 s. */
+        /** Sets how long to wait for one node's response before trying another. Default: 3 s. */
         public Builder attemptTimeout(Duration time) {
             attemptTimeout = time;
             return this;
         }
 
-        /** How long to wait for a connection to one node. Default: 1 s. */
+        /** Sets how long to wait for a connection to one node. Default: 1 s. */
         public Builder connectTimeout(Duration time) {
             connectTimeout = time;
             return this;
@@ -140,27 +140,27 @@ public final class KvClient implements AutoCloseable {
         }
     }
 
-    /** The same requests, asynchronously. */
+    /** Returns the asynchronous view of this client. */
     public AsyncKvClient async() {
         return async;
     }
 
-    /** Reads a key; empty when it is absent. */
+    /** Reads a key. Returns empty if it is absent. */
     public Optional<Entry> get(String key) {
         return await(async.get(key), Call.Need.Effect.READS);
     }
 
-    /** Reads a key at the given level; empty when it is absent. */
+    /** Reads a key at the given level. Returns empty if it is absent. */
     public Optional<Entry> get(String key, Level level) {
         return get(Bytes.of(key), level);
     }
 
-    /** Reads a key at the given level; empty when it is absent. */
+    /** Reads a key at the given level. Returns empty if it is absent. */
     public Optional<Entry> get(Bytes key, Level level) {
         return await(async.get(key, level), Call.Need.Effect.READS);
     }
 
-    /** Sets a key to a text. The result is the key's new version. */
+    /** Sets a key to a text, and returns the key's new version. */
     public long put(String key, String value) {
         return await(async.put(key, value), Call.Need.Effect.WRITES);
     }
@@ -175,12 +175,15 @@ public final class KvClient implements AutoCloseable {
         return write(Write.put(key, value).ifValue(expected)).isDone();
     }
 
-    /** Writes: conditions, times to live, several keys at once. */
+    /** Executes a write, which may have conditions, times to live and several keys. */
     public WriteResult write(Write write) {
         return await(async.write(write), Call.Need.Effect.WRITES);
     }
 
-    /** Runs a transaction, once however often it has to be sent. A compare that does not hold is a result, not an error. */
+    /**
+     * Runs a transaction. It is executed at most once, however often it is sent. A compare that does not hold is a
+     * result, not an error.
+     */
     public TxnResult txn(Txn txn) {
         return await(async.txn(txn), Call.Need.Effect.WRITES);
     }
@@ -200,27 +203,27 @@ public final class KvClient implements AutoCloseable {
         return await(async.deletePrefix(Bytes.of(prefix)), Call.Need.Effect.WRITES);
     }
 
-    /** Removes every key in one step; the result is as of {@link #deletePrefix}. */
+    /** Removes every key in one step, and returns their number as {@link #deletePrefix} does. */
     public long deleteAll() {
         return await(async.deleteAll(), Call.Need.Effect.WRITES);
     }
 
     /**
-     * Keys in the order of their bytes, from one snapshot.
+     * Returns a page of keys in the order of their bytes, from one snapshot.
      *
-     * @param after null to begin with the first
+     * @param after the key after which the page begins; null for the first page
      * @param limit from 1 to 1000
      */
     public Page page(Bytes prefix, @Nullable Bytes after, int limit, Level level) {
         return await(async.page(prefix, after, limit, level), Call.Need.Effect.READS);
     }
 
-    /** All keys with a prefix, fetched in pages during iteration; each page is a separate snapshot. */
+    /** Returns all keys with a prefix, fetched in pages during iteration; each page is a separate snapshot. */
     public Iterable<Entry> list(String prefix) {
         return list(Bytes.of(prefix), async.settings().level());
     }
 
-    /** All keys with a prefix, fetched in pages during iteration; each page is a separate snapshot. */
+    /** Returns all keys with a prefix, fetched in pages during iteration; each page is a separate snapshot. */
     public Iterable<Entry> list(Bytes prefix, Level level) {
         return () -> new Iterator<>() {
             private Page page = page(prefix, null, KEYS_A_PAGE, level);
@@ -246,15 +249,16 @@ public final class KvClient implements AutoCloseable {
         };
     }
 
-    /** The changes of keys with a prefix from now on: whatever is written once this has returned is delivered. */
+    /** Watches the keys with a prefix. Every write that follows this call's return is delivered. */
     public Watch watch(String prefix) {
         return watch(Bytes.of(prefix), null);
     }
 
     /**
-     * The changes of keys with a prefix.
+     * Watches the keys with a prefix.
      *
-     * @param cursor where to resume, from {@link Watch#bookmark}, {@link Watch#cursor} or an {@link Event}; null to start now
+     * @param cursor where to resume, from {@link Watch#bookmark}, {@link Watch#cursor} or an {@link Event}; null to
+     *     start now
      */
     public Watch watch(Bytes prefix, @Nullable String cursor) {
         Watch watch = new Watch(async, prefix, cursor, new ListedPages());
@@ -283,7 +287,7 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Creates a key, if it is absent, that expires unless it is renewed, and renews it from then on. Uses are a
+     * Creates a key, if it is absent, that expires unless it is renewed, and renews it from then on. Typical uses are a
      * service's entry in a registry and a leader's record.
      *
      * @param ttl how long the key outlives its owner; several seconds, so that a renewal survives an election
@@ -296,7 +300,7 @@ public final class KvClient implements AutoCloseable {
         try {
             return await(lease, Call.Need.Effect.WRITES);
         } catch (UnknownOutcomeException e) {
-            // Nobody will ever have it, so nobody could give it back.
+            // The caller will never receive a lease that arrives late, so it could not release it.
             lease.thenAccept(late -> late.ifPresent(held -> held.renewal().giveUp()));
             throw e;
         }
@@ -321,7 +325,10 @@ public final class KvClient implements AutoCloseable {
                         : lease(name, owner, ttl));
     }
 
-    /** A cluster of format 1 has none. There a lock is renewed by rewriting its key, which changes the version. */
+    /**
+     * Returns whether the cluster has shared leases. A cluster of format 1 has none, and there a lock is renewed by
+     * rewriting its key, which changes the version.
+     */
     private boolean hasSharedLeases() {
         if (!hasSharedLeases) {
             ClusterStatus status = cluster().status();
@@ -333,7 +340,7 @@ public final class KvClient implements AutoCloseable {
         return hasSharedLeases;
     }
 
-    /** The election of this name, which is a key that must not be used otherwise. */
+    /** Returns the election of this name, which is a key that must not be used otherwise. */
     public Election election(String name) {
         return new Election(this, Bytes.of(name));
     }
@@ -368,7 +375,7 @@ public final class KvClient implements AutoCloseable {
         return await(async.grantLease(ttl, key), Call.Need.Effect.WRITES);
     }
 
-    /** Extends a lease by its time to live from now, and returns that time; empty when the lease has ended. */
+    /** Extends a lease by its time to live from now, and returns that time, or empty if the lease has ended. */
     public Optional<Duration> keepAlive(long lease) {
         return await(async.keepAlive(lease), Call.Need.Effect.WRITES);
     }
@@ -378,7 +385,7 @@ public final class KvClient implements AutoCloseable {
         return await(async.revokeLease(lease), Call.Need.Effect.WRITES);
     }
 
-    /** A lease and its keys; empty when it has ended. Linearizable. */
+    /** Returns a lease and its keys, or empty if it has ended. The read is linearizable. */
     public Optional<LeaseInfo> leaseInfo(long lease) {
         return await(async.leaseInfo(lease), Call.Need.Effect.READS);
     }
@@ -400,13 +407,13 @@ public final class KvClient implements AutoCloseable {
         }
     }
 
-    /** With the stack of the caller, who has no use for that of the thread which brought the answer. */
+    /** Gives the exception the caller's stack trace, in place of that of the thread which received the response. */
     private static KvException copyOf(KvException failure) {
         failure.setStackTrace(Thread.currentThread().getStackTrace());
         return failure;
     }
 
-    /** The members of the cluster, the status of its nodes, and backups. */
+    /** Returns the interface to the cluster's members, the status of its nodes, and backups. */
     public Cluster cluster() {
         return new Cluster(async);
     }

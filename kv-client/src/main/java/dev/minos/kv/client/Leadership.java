@@ -49,7 +49,7 @@ public final class Leadership implements AutoCloseable {
         return lease.lost();
     }
 
-    /** The same term, held as a lock. */
+    /** Returns this term of leadership as a lock. */
     Lease asLock() {
         return new Lease(name, token, lease.renewal());
     }

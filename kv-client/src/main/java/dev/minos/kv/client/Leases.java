@@ -84,7 +84,7 @@ final class Leases {
 
         @Override
         public CompletableFuture<Boolean> extend(Duration patience) {
-            // The same write until it is answered or the lease is over; so the version is known for certain.
+            // The write is retried until it gets a response or the lease ends, so the version is known for certain.
             return client.write(put.ifVersion(version), patience, attempt(patience))
                     .thenApply(result -> {
                         if (result instanceof WriteResult.Done done) {

@@ -1,4 +1,4 @@
-/** The file format of backups: {@link dev.minos.kv.backup.BackupWriter} defines it. */
+/** The file format of backups. Start at {@link dev.minos.kv.backup.BackupWriter}, which defines it. */
 @NullMarked
 package dev.minos.kv.backup;
 

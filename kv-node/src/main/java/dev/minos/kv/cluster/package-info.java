@@ -1,7 +1,6 @@
 /**
- * The identity of a cluster, and its check on the Raft channel. Start at {@link
- * dev.minos.kv.cluster.ClusterIdentity}, which decides; {@link dev.minos.kv.cluster.Stamp} is what
- * travels with each request.
+ * The identity of a cluster, and its check on the Raft channel. Start at {@link dev.minos.kv.cluster.ClusterIdentity},
+ * which decides whether a request belongs to the cluster; each request carries a {@link dev.minos.kv.cluster.Stamp}.
  *
  * <p><b>A new data format is used only after every member has confirmed that it supports it</b> ({@code FormatGate}).
  * From then on, Raft requests carry a mark that older builds reject, so that no node receives a command that it cannot

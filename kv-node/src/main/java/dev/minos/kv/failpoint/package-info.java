@@ -1,10 +1,9 @@
 /**
- * Faults inside a node, to test Raft under them: messages of other members are delayed, lost or refused, the log's disk
- * is slow or broken, no election begins, the process exits in the middle of an operation. Only a node that was started
- * with {@code --failpoints} has any of it; nothing here is reached otherwise.
+ * Injects faults inside a node to test Raft: it delays, drops or rejects messages of other members, slows or breaks the
+ * log's disk, blocks elections, or exits in the middle of an operation. This code runs only in a node that was started
+ * with {@code --failpoints}.
  *
- * <p>Start at {@link dev.minos.kv.failpoint.Failpoints}; {@link dev.minos.kv.failpoint.Rule} lists
- * the possible rules.
+ * <p>Start at {@link dev.minos.kv.failpoint.Failpoints}; {@link dev.minos.kv.failpoint.Rule} lists the possible rules.
  */
 @NullMarked
 package dev.minos.kv.failpoint;

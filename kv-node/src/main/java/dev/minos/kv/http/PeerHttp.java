@@ -46,7 +46,10 @@ public final class PeerHttp {
         return (tls == null ? "http://" : "https://") + address + target;
     }
 
-    /** The same for Java, which is stricter about characters than clients are: what it does not allow is encoded. */
+    /**
+     * Returns the URI of a path on a node. Java is stricter about characters than clients are, so those that it rejects
+     * are percent-encoded.
+     */
     public URI uri(String address, String target) {
         StringBuilder strict = new StringBuilder(target.length());
         for (byte b : target.getBytes(StandardCharsets.UTF_8)) {
@@ -66,7 +69,7 @@ public final class PeerHttp {
         return secret == null ? request : request.header("Authorization", "Bearer " + secret);
     }
 
-    /** The same with an object as its body. */
+    /** Returns a POST request with this node's own credentials, and a JSON object as its body. */
     public HttpRequest.Builder post(String address, String path, Map<String, String> body) {
         return request(address, path).POST(HttpRequest.BodyPublishers.ofByteArray(ServerJson.bytes(body)));
     }

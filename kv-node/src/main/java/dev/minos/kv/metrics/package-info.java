@@ -1,4 +1,4 @@
-/** The state of a node as Prometheus gauges. */
+/** Exports the state of a node as Prometheus gauges. Start at {@code RaftGauges}. */
 @NullMarked
 package dev.minos.kv.metrics;
 

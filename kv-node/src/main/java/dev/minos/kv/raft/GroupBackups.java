@@ -59,7 +59,7 @@ public final class GroupBackups implements AutoCloseable {
         write(new BackupWriter(out, frozen.size(), created));
     }
 
-    /** The same with the mark that the backup may lack acknowledged writes. */
+    /** Writes the backup with the mark that it may lack acknowledged writes. */
     public void writePossiblyStaleTo(OutputStream out) throws IOException {
         write(BackupWriter.possiblyStale(out, frozen.size(), created));
     }

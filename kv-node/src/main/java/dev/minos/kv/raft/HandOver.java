@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Moves the leadership of one group away from this node. Any thread that may block. */
+/** Moves the leadership of one group away from this node. Any thread that may block can call it. */
 final class HandOver {
     private static final Logger log = LoggerFactory.getLogger(HandOver.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** How Ratis puts it in words that a transfer failed before it began. */
+    /** Matches Ratis' messages for a transfer that failed before it began. */
     private static final Pattern NEVER_OVER =
             Pattern.compile("NULL_FOLLOWER|NULL_LOG_APPENDER|COMPLETED_EXCEPTIONALLY");
 
-    /** Who is asked to take over from a member that stops: it has not the time to ask all. */
+    /** The number of followers that are asked to take over. A member that is stopping has no time to ask all. */
     private static final int HEIRS = 2;
 
     private static final Duration HAND_OVER_TIMEOUT = Duration.ofMillis(1500);
@@ -60,7 +60,7 @@ final class HandOver {
         return requestTransfer(null, TIMEOUT);
     }
 
-    /** One that has only just started again may be unable to take it: then the next. */
+    /** Tries the followers in order, because one that has just restarted may be unable to take the leadership. */
     private CompletableFuture<Void> handOver(List<RaftPeerId> followers, Duration timeout) {
         if (followers.isEmpty()) {
             log.info("leadership transfer failed; the other members will hold an election");
@@ -69,7 +69,7 @@ final class HandOver {
         RaftPeerId to = followers.get(0);
         return transfer(to, timeout)
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                // Ratis may complete it with its server locked, and the next request needs that lock.
+                // Ratis may complete the future while it holds its server's lock, which the next request needs.
                 .handleAsync(
                         (done, failure) -> {
                             if (failure == null) {
@@ -92,8 +92,8 @@ final class HandOver {
                         (done, failure) -> {
                             if (failure != null
                                     && NEVER_OVER.matcher(failure.toString()).find()) {
-                                // Ratis believes that it is still under way, and refuses every write. To lead no more
-                                // ends that.
+                                // Ratis considers the transfer still in progress, and rejects every write until this
+                                // node steps down.
                                 log.atWarn()
                                         .addKeyValue("to", target)
                                         .log("a transfer could not begin: this member steps down");
@@ -103,7 +103,7 @@ final class HandOver {
                         Daemons.BLOCKING);
     }
 
-    /** @param target null for any node that is elected */
+    /** @param target the next leader; null to step down and leave the choice to an election */
     private CompletableFuture<Void> requestTransfer(@Nullable RaftPeerId target, Duration timeout) {
         TransferLeadershipRequest request = new TransferLeadershipRequest(
                 client,

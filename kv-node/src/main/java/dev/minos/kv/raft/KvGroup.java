@@ -59,13 +59,18 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One Raft group, as this node takes part in it: its leader, its log and its store are its own. Any thread.
- * {@link #write} blocks while Ratis' log queue is full, so it is not for threads that serve sockets.
+ * This node's replica of one Raft group. Each group has its own leader, log and store. Thread-safe, but {@link #write}
+ * blocks while Ratis' log queue is full, so threads that serve sockets must not call it.
  */
 public final class KvGroup {
-    /** Of a write for company, where entries take longer than between nodes in one place. */
+    /**
+     * The longest that a write waits for others to share its log entry. It matters where replication is slower than on
+     * a local network.
+     */
     private static final Duration LONGEST_WAIT = Duration.ofMillis(10);
-    /** So long followers may not hear of a commit; a client that writes again at once tells them of the last one. */
+    /**
+     * How long followers may remain unaware of a commit. A write that follows at once tells them of the previous one.
+     */
     private static final Duration LULL = Duration.ofMillis(20);
 
     private final int number;
@@ -108,8 +113,8 @@ public final class KvGroup {
         this.settings = settings;
         this.machine = machine;
         this.division = division;
-        // The server hands each request to a thread of Ratis and blocks its own until that has it in the log.
-        // Asking the division itself spares two changes of threads a write.
+        // Ratis' server hands each request to another thread, and blocks the caller until the request is in the log.
+        // Submitting to the division directly saves two thread switches for each write.
         this.submission = (RaftClientAsynchronousProtocol) division;
         this.index = transport.reading().index();
         this.readLease = transport.reading().lease();
@@ -156,7 +161,7 @@ public final class KvGroup {
         progress.start();
     }
 
-    /** The group's number, from 0. */
+    /** Returns the group's number, from 0. */
     public int number() {
         return number;
     }
@@ -173,8 +178,8 @@ public final class KvGroup {
     }
 
     /**
-     * Proposes a command only if a check holds for the state that the command will meet. The future fails with what the
-     * check throws, or as that of {@link #write}.
+     * Proposes a command only if a check holds for the state to which the command will be applied. The future fails
+     * with what the check throws, or as in {@link #write}.
      *
      * @param conflicts whether another command, if it came between the check and this one, could change the outcome
      * @param executor runs the check and proposes; it may be blocked
@@ -184,7 +189,7 @@ public final class KvGroup {
         return heavy.submit(command, () -> checked.write(command, check, conflicts, executor));
     }
 
-    /** The clock of the deadlines in this group's commands. */
+    /** Returns the clock of the deadlines in this group's commands. */
     public LogClock clock() {
         return machine.clock();
     }
@@ -238,7 +243,7 @@ public final class KvGroup {
                 .build();
     }
 
-    /** Reads what this node holds, however old that is. The store is only valid within the call. */
+    /** Reads this replica's state, which may be stale. The store is valid only within the call. */
     public <T> @Nullable T read(Function<Store, @Nullable T> reader) {
         if (isDismissed()) {
             throw new GroupClosedException();
@@ -251,20 +256,22 @@ public final class KvGroup {
         machine.stopIfDamaged(failure);
     }
 
-    /** Completes when this node has applied the log up to an index. */
+    /** Returns a future that completes when this node has applied the log up to an index. */
     public CompletableFuture<Void> awaitApplied(long index) {
         return machine.awaitApplied(index);
     }
 
     /**
-     * On the leader: a read that has seen this log index is as new as anything acknowledged before this call. Fails with
-     * {@link NotLeadingException} on a node that does not lead.
+     * Returns the read index: a read that has seen this log index reflects every write acknowledged before this call.
+     * The future fails with {@link NotLeadingException} if this node is not the leader.
      */
     public CompletableFuture<Long> readIndex() {
         return confirmations.confirm();
     }
 
-    /** As {@link #readIndex}, for a read on a follower: the follower is also notified that the index is committed. */
+    /**
+     * Returns the {@link #readIndex} for a read on a follower, and notifies that follower that the index is committed.
+     */
     public CompletableFuture<Long> readIndexFor(String follower) {
         return confirmations.confirmFor(follower);
     }
@@ -274,11 +281,11 @@ public final class KvGroup {
     }
 
     /**
-     * Whether this node believes it is the leader. This is a local check: a deposed leader believes so until it learns
-     * of its successor or its lease expires.
+     * Returns whether this node believes it is the leader. This is a local check: a deposed leader believes so until it
+     * learns of its successor or its lease expires.
      */
     public boolean leads() {
-        // Readiness last: a leader is ready once it has applied the entries of all earlier terms.
+        // Check readiness last: a leader is ready once it has applied the entries of all earlier terms.
         return division.getInfo().isLeader()
                 && silentTerm.get() != term()
                 && lease.isHeld()
@@ -287,8 +294,8 @@ public final class KvGroup {
     }
 
     /**
-     * Whether this node may answer a default read without a confirmation, once it has applied what it has committed. Unless the
-     * lease is raised, no other leader can have been elected before this call.
+     * Returns whether this node may answer a default read without a confirmation, once it has applied what it has
+     * committed. Unless the lease is raised, no other leader can have been elected before this call.
      */
     public boolean servesDefaultReads() {
         if (settings.allowsStaleReads()) {
@@ -301,7 +308,10 @@ public final class KvGroup {
                 && leads();
     }
 
-    /** Whether this replica has not kept up with its group for several seconds, as with a hung disk. It does not block. */
+    /**
+     * Returns whether this replica has not kept up with its group for several seconds, as with a hung disk. It does not
+     * block.
+     */
     public boolean isStalled() {
         return progress.isStalled();
     }
@@ -310,7 +320,7 @@ public final class KvGroup {
         return delays;
     }
 
-    /** This replica has applied everything that it knew to be committed this long ago. */
+    /** Returns the apply lag: this replica has applied everything that it knew to be committed this long ago. */
     public Duration lag() {
         return progress.lag();
     }
@@ -323,7 +333,10 @@ public final class KvGroup {
         return leads() ? Optional.of(Duration.ZERO) : sinceContact();
     }
 
-    /** Whether this replica has everything that was committed this long ago, as far as a leader or a quorum has told it. */
+    /**
+     * Returns whether this replica has everything that was committed this long ago, as far as a leader or a quorum has
+     * told it.
+     */
     public boolean isNewerThan(Duration age) {
         return sinceContact()
                 .filter(silence -> silence.plus(lag()).compareTo(age) <= 0)
@@ -336,13 +349,16 @@ public final class KvGroup {
                 .min(Comparator.naturalOrder());
     }
 
-    /** A cluster that need not wait for an upgrade commits its identity first, so that every command works at once. */
+    /**
+     * Returns whether the cluster must still commit its identity. A cluster that need not wait for an upgrade does that
+     * first, so that every command works at once.
+     */
     private boolean awaitsIdentity() {
         return identity.id() == null
                 && (identity.record().isFounding() || (isMember() && members().size() == 1));
     }
 
-    /** On the leader: contacts every follower now. */
+    /** Makes a leader send a heartbeat to every follower now, unless it has uncommitted entries to send anyway. */
     public void sendHeartbeats() {
         index.announceCommit(division);
     }
@@ -360,32 +376,35 @@ public final class KvGroup {
         return machine.appliedIndex();
     }
 
-    /** The leader as far as this node knows, or null. */
+    /** Returns the leader as far as this node knows, or null if it knows none. */
     public @Nullable String leader() {
         DivisionInfo info = division.getInfo();
         RaftPeerId leader = info.getLeaderId();
         return leader == null || !info.isAlive() || isOutOfDate(info) ? null : leader.toString();
     }
 
-    /** A follower gives up a leader that is silent, and campaigns; a listener would name it for ever. */
+    /**
+     * Returns whether this node is a listener whose leader has been silent too long. A follower then campaigns, but a
+     * listener would name that leader forever.
+     */
     private boolean isOutOfDate(DivisionInfo info) {
         return info.getCurrentRole() == RaftPeerRole.LISTENER
                 && info.getRoleInfoProto().getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs()
                         > 2 * settings.electionMax().toMillis();
     }
 
-    /** Where clients reach a member, as host:port; null when unknown. */
+    /** Returns the host:port at which clients reach a member, or null if it is unknown. */
     public @Nullable String httpAddress(String member) {
         return addresses.http(member, division.getRaftConf());
     }
 
-    /** Where this node itself reaches a member's HTTP, as host:port; null when unknown. */
+    /** Returns the host:port at which this node reaches a member's HTTP server, or null if it is unknown. */
     @Nullable
     String innerHttpAddress(String member) {
         return addresses.innerHttp(member, division.getRaftConf());
     }
 
-    /** Where this node reaches a member's Raft; null when unknown. */
+    /** Returns the address at which this node reaches a member's Raft server, or null if it is unknown. */
     public @Nullable InetSocketAddress raftAddress(RaftPeerId member) {
         return addresses.raft(member, division.getRaftConf());
     }
@@ -405,8 +424,8 @@ public final class KvGroup {
     public NodeStatus status() {
         DivisionInfo info = division.getInfo();
         String leader = leader();
-        // A joining node follows the leader before it is a member; restarted then without --join, it would never be
-        // one.
+        // A joining node follows the leader before it is a member. It is not ready then, because after a restart
+        // without --join it would never become one.
         boolean ready = info.isAlive()
                 && !awaitsIdentity()
                 && !isStalled()
@@ -425,12 +444,15 @@ public final class KvGroup {
                 info.isAlive() && info.isLeader() ? followers() : List.of());
     }
 
-    /** A new member hears of its leader before it knows where that is, and a leader names itself while it steps down. */
+    /**
+     * Returns whether the leader is another node with a known address. A new member hears of its leader before it knows
+     * the address, and a leader names itself while it steps down.
+     */
     private boolean isReachable(@Nullable String leader) {
         return leader != null && !leader.equals(division.getId().toString()) && innerHttpAddress(leader) != null;
     }
 
-    /** A log that is closed tells nothing any more; what was applied of it is known. */
+    /** Reads an index from the Raft log. Returns the applied index instead if the log is closed. */
     private long ofLog(ToLongFunction<RaftLog> question) {
         try {
             return question.applyAsLong(division.getRaftLog());
@@ -439,14 +461,20 @@ public final class KvGroup {
         }
     }
 
-    /** Call it after closing the server, so that the requests that the server fails are still reported. */
+    /**
+     * Stops the group's threads. Call it after closing the server, so that the requests that the server fails are still
+     * reported.
+     */
     void close() {
         progress.close();
         heavy.close();
         proposals.shutdown();
     }
 
-    /** A leader has said that this node is no member. The group serves nothing here until a leader calls again. */
+    /**
+     * Records that a leader has said that this node is not a member. The group serves nothing here until a leader calls
+     * again.
+     */
     public void dismiss() {
         dismissedNanos = System.nanoTime();
     }
@@ -457,17 +485,20 @@ public final class KvGroup {
         return dismissed != null && (heard == null || heard - dismissed < 0);
     }
 
-    /** Whether this disk is in the latest list of members that it has. */
+    /** Returns whether this node, with its disk, is in the latest configuration that it has. */
     public boolean isMember() {
         return Conf.of(division.getRaftConf()).all().anyMatch(identity::isThisDisk);
     }
 
-    /** On the leader: whether a follower could lead at once. Until it can, Ratis would reject every write. */
+    /**
+     * Returns whether a follower could take over from this leader at once. Until it can, Ratis would reject every write
+     * during a transfer.
+     */
     public boolean isUpToDate(String follower) {
         return delays.isWell(follower);
     }
 
-    /** On the leader: everybody that it sends its log to, those that are to become members, too. */
+    /** Returns the nodes to which this leader replicates, including those that are joining. */
     private List<NodeStatus.Follower> followers() {
         return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
                 .map(follower -> {

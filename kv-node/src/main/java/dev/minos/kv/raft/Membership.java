@@ -38,11 +38,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The members and the leader of the group. Only the leader can change either; the change has taken effect when the
- * future completes. Any thread that may block.
+ * Changes the members and the leader of one Raft group. Only the leader can do either, and a change has taken effect
+ * when its future completes. Any thread that may block can call it.
  */
 public final class Membership {
-    /** Ratis' words for a transfer that it rejects before it does anything. */
+    /** Matches Ratis' messages for a transfer that it rejects before it does anything. */
     private static final Pattern NOT_BEGUN = Pattern.compile("refused to transfer leadership|: a previous .* exists");
 
     private static final String CANNOT_MOVE =
@@ -51,7 +51,7 @@ public final class Membership {
     private static final Logger log = LoggerFactory.getLogger(Membership.class);
     private static final Duration RECORDING_WAIT = Duration.ofSeconds(2);
 
-    /** A listener delays no commit, so it only has to keep a steady distance. */
+    /** A listener (non-voter) delays no commit, so its lag only has to stay bounded. */
     private static final Duration LISTENER_LAG = Duration.ofSeconds(10);
 
     private final RaftServer server;
@@ -79,11 +79,12 @@ public final class Membership {
     }
 
     /**
-     * Adds a node that has started with no members of its own. Adding a member again updates its addresses, and can promote a
-     * listener. The future times out after ten seconds, but the join continues while it makes progress; a repeated call waits
-     * for the same join.
+     * Adds a node that has started with no members of its own. Adding a member again updates its addresses, and can
+     * promote a listener. The future times out after ten seconds, but the join continues while it makes progress; a
+     * repeated call waits for the same join.
      *
-     * @param peer as an acquaintance, a member keeps its role, and a new node becomes a voter
+     * @param peer the node; if its part is {@code ACQUAINTANCE}, a member keeps its role, and a new node becomes a
+     *     voter
      */
     public synchronized CompletableFuture<Void> add(Peer peer, HttpProbe http) {
         Join running = runningJoin();
@@ -166,7 +167,7 @@ public final class Membership {
                                 : busy(id
                                         + " has not synced a new log entry in time, so it cannot vote now; try again"),
                         Daemons.BLOCKING);
-        // Its HTTP address stays the committed one.
+        // The promoted node keeps its committed HTTP address.
         String served = listener.getDataStreamAddress();
         Peer committed = new Peer(id, peer.raft(), served == null || served.isEmpty() ? null : Peer.address(served));
         return join(
@@ -185,7 +186,9 @@ public final class Membership {
                         Daemons.BLOCKING);
     }
 
-    /** Only the member's own disk may take its place: another one would have forgotten its votes. */
+    /**
+     * Updates a member's addresses. The node there must have the member's own disk, since another would lack its votes.
+     */
     private CompletableFuture<Void> move(RaftPeer from, RaftPeer to, HttpProbe http) {
         InetSocketAddress address = Peer.address(joins.addresses().raft(to));
         if (!Disks.allows(from, joins.identity().diskAt(from.getId().toString(), address, joins.tls()))) {
@@ -215,7 +218,10 @@ public final class Membership {
         return timed(change(current, current.updating(peer -> peer.getId().equals(to.getId()) ? to : peer)));
     }
 
-    /** Records the disks of members that have none. It waits for a moment, so that other changes do not find the group busy. */
+    /**
+     * Records the disks of members that have none. It waits briefly for the change, so that other changes do not find
+     * the group busy.
+     */
     synchronized void recordDisks(Map<String, String> disks) {
         if (runningJoin() != null) {
             return;
@@ -240,14 +246,17 @@ public final class Membership {
         return last == null || last.result().isDone() ? null : last;
     }
 
-    /** Ratis refuses other changes while it stages a node, but not between the two steps of a promotion. */
+    /**
+     * Returns whether a join is past its first contact. Ratis refuses other changes while it stages a node, but not
+     * between the two steps of a promotion.
+     */
     private boolean isStaging() {
         return joining()
                 .filter(join -> join.phase() != JoinStatus.Phase.CONTACTING)
                 .isPresent();
     }
 
-    /** On the leader: the join in progress. */
+    /** Returns the join in progress, which only a leader has. */
     public Optional<JoinStatus> joining() {
         return Optional.ofNullable(runningJoin()).map(Join::status);
     }
@@ -259,7 +268,7 @@ public final class Membership {
             return removeMember(id);
         }
         running.cancel();
-        // The join may complete all the same; then there is a member to remove.
+        // The join may complete despite the cancellation, and then there is a member to remove.
         return timed(running.result().handle((done, failure) -> id))
                 .thenComposeAsync(this::removeMember, Daemons.BLOCKING)
                 .thenApply(removal -> removal == Removal.REMOVED ? removal : Removal.JOIN_CANCELLED);
@@ -267,13 +276,14 @@ public final class Membership {
 
     private CompletableFuture<Removal> removeMember(String id) {
         Conf current = members();
-        // At once, so that the last member always knows that it once had others.
+        // Learn the disks before the removal, so that the last member always knows that it once had others.
         current.all().forEach(joins.identity()::learnDisk);
         Conf next = current.without(id);
         if (next.voters().isEmpty()) {
             return refused(id + " is the only voter");
         }
-        // A configuration counts as soon as it is in the log, so one without a quorum stops the group for good.
+        // A configuration takes effect as soon as it is in the log, so one without a quorum stops the group
+        // permanently.
         CompletableFuture<Boolean> keepsQuorum =
                 next.voters().size() < current.voters().size()
                         ? check.canCommit(next.voterIds())
@@ -289,8 +299,8 @@ public final class Membership {
     }
 
     /**
-     * A leader does not remove itself. Should that be interrupted, it could have the longest log and yet be unable to campaign,
-     * and so block every election.
+     * Hands the leadership over, so that the next leader can remove this node. A leader whose removal of itself was
+     * interrupted could have the longest log and yet be unable to campaign, and so block every election.
      */
     private CompletableFuture<Void> makeWay() {
         return handOver()
@@ -299,14 +309,17 @@ public final class Membership {
                         : CompletableFuture.failedFuture(new HandedOverException()));
     }
 
-    /** Ratis compares only ids, so a list from before a move or a record of disks would undo it. */
+    /**
+     * Removes a member if the members are still those that were checked. Ratis compares only ids, so the new list is
+     * built from the current one: an older list would undo a change of addresses or a record of disks.
+     */
     private synchronized CompletableFuture<Void> removeIfUnchanged(Conf checked, String id) {
         return isStaging()
                 ? busy("a node is joining; try again")
                 : timed(change(checked, members().without(id)));
     }
 
-    /** Transfers the leadership to another member, if that keeps up with the log. */
+    /** Transfers the leadership to another member, if that member keeps up with the log. */
     public CompletableFuture<Void> transfer(String id) {
         if (!members().voterIds().contains(id)) {
             return refused(id + " is not a voter");
@@ -323,7 +336,7 @@ public final class Membership {
                         Daemons.BLOCKING);
     }
 
-    /** Ratis rejects all writes meanwhile. */
+    /** Transfers the leadership without checking the target. Ratis rejects all writes during the transfer. */
     private synchronized CompletableFuture<Void> transferNow(String id) {
         if (isStaging() && !id.equals(division.getId().toString())) {
             return busy(CANNOT_MOVE);
@@ -351,7 +364,7 @@ public final class Membership {
         return leadership.stepDown();
     }
 
-    /** On the leader: the voters that have responded lately. */
+    /** Returns the voters that have responded recently, or none if this node is not the leader. */
     public List<String> nearFollowers() {
         return division.getInfo().isLeader() ? check.successors() : List.of();
     }
@@ -361,8 +374,9 @@ public final class Membership {
     }
 
     /**
-     * Full lists, compared with what is in force: two changes at once cannot undo one another. A change that changes nothing
-     * is asked for all the same, since what this leader has in its log may not be in force yet, nor ever be.
+     * Replaces the configuration by compare-and-set, so that concurrent changes cannot undo one another. Even a change
+     * without a difference is requested, since the configuration in this leader's log may be uncommitted, and may
+     * remain so.
      */
     private CompletableFuture<Void> change(Conf current, Conf next) {
         boolean led = division.getInfo().isLeader();
@@ -372,7 +386,7 @@ public final class Membership {
                 log.error("a membership change failed unexpectedly: this member steps down", unexpected);
                 CompletableFuture.runAsync(this::stepDown, Daemons.BLOCKING);
             }
-            // Who has led may have sent the change to the others, and the next leader may carry it out.
+            // A former leader may have replicated the change, and the next leader may commit it.
             boolean mayHappen = led && Failure.unwrap(failure) instanceof NotLeadingException;
             return CompletableFuture.failedFuture(
                     mayHappen ? new IOException("this node is no longer the leader") : failure);

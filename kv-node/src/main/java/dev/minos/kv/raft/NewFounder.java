@@ -9,13 +9,18 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A node without {@code --peers} or {@code --join} cannot tell a lost disk from a first start, so it founds a cluster. It stops
- * if another cluster then calls it as a member, unless it has other members or comes from a backup. A call that names its former
- * disk proves the loss. Any other call may be a stray one, which does not stop a node that has taken writes and is not new. Any
- * thread.
+ * Stops a node that has founded a cluster by mistake. Thread-safe.
+ *
+ * <p>A node without {@code --peers} or {@code --join} cannot tell a lost disk from a first start, so it founds a
+ * cluster. It stops if another cluster then calls it as a member, unless it has other members or comes from a backup. A
+ * call that names its former disk proves the loss. Any other call may be a stray one, which does not stop a node that
+ * has taken writes and is not new.
  */
 final class NewFounder implements Consumer<ClusterCheck.ForeignCall> {
-    /** A cluster that runs calls a missing member within seconds, but clients may have written to that node by then. */
+    /**
+     * How long a node counts as new. A running cluster calls a missing member within seconds, but clients may have
+     * written to that node by then.
+     */
     private static final Duration NEW = Duration.ofMinutes(1);
 
     private final List<KvGroup> groups;

@@ -62,7 +62,7 @@ public record Peer(
         return new Peer(id, address(raft), http == null ? null : address(http));
     }
 
-    /** The same, with another address for the nodes' own requests. */
+    /** Returns this peer with another HTTP address for node-to-node requests. */
     public Peer reachedAt(String address) {
         return new Peer(id, raft, http, address(address), part);
     }

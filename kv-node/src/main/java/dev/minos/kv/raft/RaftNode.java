@@ -58,7 +58,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One node's Raft server, which takes part in every group of the cluster. A key belongs to one group permanently; the
- * groups share the members, the connections between them, and nothing else. Any thread.
+ * groups share the members, the connections between them, and nothing else. Thread-safe.
  */
 public final class RaftNode implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RaftNode.class);
@@ -75,8 +75,10 @@ public final class RaftNode implements AutoCloseable {
     private final Observers observers;
 
     /**
-     * @param bound where it listens, which may differ from the address that it advertises
-     * @param peers the members as this node sees them, itself included; none when it is to be added to a cluster. After the
+     * Starts the Raft server, and returns when it has replayed its logs.
+     *
+     * @param bound the address to listen on, which may differ from the advertised one
+     * @param peers the members as this node sees them, itself included; none if it is to join a cluster. After the
      *     first start, only their addresses count.
      * @param executor continues reads and writes that have completed
      */
@@ -89,7 +91,7 @@ public final class RaftNode implements AutoCloseable {
             Ending ending,
             ClusterIdentity identity)
             throws IOException {
-        // Ratis would end the process with a stack trace when its port is taken. It throws instead; where it gives up
+        // Make Ratis throw when its port is taken, instead of ending the process with a stack trace. If Ratis gives up
         // later, the watchdog ends the process.
         ExitUtils.disableSystemExit();
         KeyGroups keys = new KeyGroups(settings.groups());
@@ -125,8 +127,8 @@ public final class RaftNode implements AutoCloseable {
                 machines);
         try {
             PeerConnections connections = new PeerConnections(server);
-            // Before any group has read the addresses that are in its log: Ratis keeps the first that it hears for a
-            // peer, and here that is our view.
+            // Ratis keeps the first address that it learns for a peer. So give it this node's view before any group
+            // reads the addresses in its log.
             server.getServerRpc().addRaftPeers(others(self, peers));
             List<Candidacy> candidacies = start(server, service, machines.keySet(), identity);
             replay(machines.values());
@@ -160,7 +162,7 @@ public final class RaftNode implements AutoCloseable {
         }
     }
 
-    /** A node that is in no list of members, or has dropped out of one, waits to be added. */
+    /** Starts the server. A node that is not, or no longer, in a group's configuration waits to be added. */
     private static List<Candidacy> start(
             RaftServer server, RaftService service, Set<RaftGroupId> groups, ClusterIdentity identity)
             throws IOException {
@@ -178,7 +180,9 @@ public final class RaftNode implements AutoCloseable {
         return candidacies;
     }
 
-    /** The node serves nothing until this returns, so its reads do not go back across a restart. */
+    /**
+     * Waits until the logs are replayed. The node serves nothing before, so its reads do not go back across a restart.
+     */
     private static void replay(Collection<KvStateMachine> machines) throws IOException {
         List<CompletableFuture<Void>> replays = new ArrayList<>();
         for (KvStateMachine machine : machines) {
@@ -201,7 +205,7 @@ public final class RaftNode implements AutoCloseable {
                 .toList();
     }
 
-    /** Ratis finds the groups in their directories, each with its stored members. */
+    /** Builds the server. Ratis finds the groups in their directories, each with its stored members. */
     private static RaftServer server(
             Peer self, RaftProperties keys, Parameters transport, Map<RaftGroupId, KvStateMachine> machines)
             throws IOException {
@@ -216,7 +220,7 @@ public final class RaftNode implements AutoCloseable {
                 .build();
     }
 
-    /** How many voters come before this one, by their names. */
+    /** Returns the number of voters whose ids sort before this node's. */
     private static int turn(Peer self, List<RaftPeer> members) {
         return (int) members.stream()
                 .filter(member -> member.getStartupRole() != RaftPeerRole.LISTENER)
@@ -290,29 +294,29 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Whether log commands of format 2 may be proposed: no member runs a build that cannot decode them, and none can join.
-     * Once true it stays true, also across restarts. It does not block.
+     * Returns whether log commands of format 2 may be proposed: no member runs a build that cannot decode them, and
+     * none can join. Once true, it stays true, also across restarts. It does not block.
      */
     public boolean supportsFormat2() {
         return identity.id() != null;
     }
 
-    /** The newest log format that every member is known to support. It never decreases. */
+    /** Returns the newest log format that every member is known to support. It never decreases. */
     public int format() {
         return identity.format();
     }
 
-    /** The identity of this node's cluster; null while {@link #supportsFormat2} is false. */
+    /** Returns the identity of this node's cluster, or null while {@link #supportsFormat2} is false. */
     public @Nullable UUID clusterId() {
         return identity.id();
     }
 
-    /** On the leader of group 0: the members that are not known to support the next format. Empty on other nodes. */
+    /** Returns the members that are not known to support the next format, or none unless this node leads group 0. */
     public List<String> awaitedUpgrades() {
         return agreement.awaited();
     }
 
-    /** In the order of their numbers; there is always one. */
+    /** Returns the groups in the order of their numbers. There is at least one. */
     public List<KvGroup> groups() {
         return groups;
     }
@@ -321,7 +325,7 @@ public final class RaftNode implements AutoCloseable {
         return groups.get(keys.of(key));
     }
 
-    /** Where clients reach a member, as host:port; null when unknown. */
+    /** Returns the host:port at which clients reach a member, or null if it is unknown. */
     public @Nullable String httpAddress(String member) {
         return groups.stream()
                 .map(group -> group.httpAddress(member))
@@ -330,7 +334,7 @@ public final class RaftNode implements AutoCloseable {
                 .orElse(null);
     }
 
-    /** Where this node itself reaches a member's HTTP, as host:port; null when unknown. */
+    /** Returns the host:port at which this node reaches a member's HTTP server, or null if it is unknown. */
     public @Nullable String innerHttpAddress(String member) {
         return groups.stream()
                 .map(group -> group.innerHttpAddress(member))
@@ -339,17 +343,17 @@ public final class RaftNode implements AutoCloseable {
                 .orElse(null);
     }
 
-    /** Whether this member, according to its own logs, belongs to every group. */
+    /** Returns whether this member, according to its own logs, belongs to every group. */
     public boolean isMember() {
         return groups.stream().allMatch(KvGroup::isMember);
     }
 
-    /** Whether this member is the only one, according to its own log. */
+    /** Returns whether this member is the only one, according to its own log. */
     public boolean isAlone() {
         return isMember() && groups.get(0).status().members().size() == 1;
     }
 
-    /** Grows with every log entry that arrives, and while a large one does. */
+    /** Returns a counter that grows with every log entry that arrives, and while a large one is arriving. */
     public long progress() {
         return observers.receipts().get()
                 + groups.stream()
@@ -358,7 +362,7 @@ public final class RaftNode implements AutoCloseable {
                         .sum();
     }
 
-    /** Before closing: transfers the leadership of each group that this node leads, where possible. */
+    /** Transfers the leadership of each group that this node leads, where possible. Call it before {@link #close}. */
     public void handOver() {
         observers.isStopping().set(true);
         chores.forEach(Chore::close);

@@ -31,11 +31,11 @@ import org.apache.ratis.util.function.CheckedFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The only class that uses members of Ratis that are not public. It finds all of them at once, by their exact signatures, so
- * a release of Ratis that does not fit stops the node's start instead of a later vote, join or snapshot.
+ * The only class that uses members of Ratis that are not public. It finds all of them at once, by their exact
+ * signatures, so a release of Ratis that does not fit stops the node's start instead of a later vote, join or snapshot.
  *
- * <p>An instance belongs to one division. Methods that read or change its vote, role or members need the division's monitor.
- * A failed write to the disk leaves as an {@link UncheckedIOException}.
+ * <p>An instance belongs to one division. Methods that read or change its vote, role or members need the division's
+ * monitor. A failed write to the disk is thrown as an {@link UncheckedIOException}.
  */
 public final class RatisInternals {
     private static final Supplier<Members> MEMBERS = MemoizedSupplier.valueOf(Members::new);
@@ -51,17 +51,23 @@ public final class RatisInternals {
         this.role = get(members.role, division);
     }
 
-    /** @throws IllegalStateException in one sentence, if this release of Ratis lacks a member */
+    /**
+     * Resolves all members of Ratis that the node needs.
+     *
+     * @throws IllegalStateException with the reason in one sentence, if this release of Ratis lacks one
+     */
     public static void requireFit() {
         Members unused = MEMBERS.get();
     }
 
-    /** The last entry of the log, or else of the snapshot; null if there is neither. */
+    /** Returns the last entry of the log, or else of the snapshot, or null if there is neither. */
     public @Nullable TermIndex lastEntry() {
         return (TermIndex) call(members.getLastEntry, state);
     }
 
-    /** Negative if the own log is behind a candidate's, and zero if they end alike (Raft §5.4.1). */
+    /**
+     * Returns a negative number if this node's log is behind a candidate's, and zero if both end alike (Raft §5.4.1).
+     */
     public int compareLogs(@Nullable TermIndex own, TermIndex candidate) {
         return (int) Objects.requireNonNull(call(members.compareLog, state, own, candidate));
     }
@@ -79,24 +85,27 @@ public final class RatisInternals {
         call(members.persistMetadata, state);
     }
 
-    /** Takes a term in memory only. The future ends with the thread of the former role, which may need the monitor. */
+    /**
+     * Becomes a follower in a term, in memory only. The future completes when the thread of the former role has ended,
+     * and that thread may need the division's monitor.
+     */
     public CompletableFuture<?> follow(long term, boolean restartsTimer) {
         return (CompletableFuture<?>) Objects.requireNonNull(
                 call(members.changeToFollower, division, term, restartsTimer, true, "vote", new AtomicBoolean()));
     }
 
-    /** Takes a term and stores it. It takes the monitor itself. */
+    /** Becomes a follower in a term, and persists the term. This method takes the division's monitor itself. */
     public void followDurably(long term) {
         call(members.changeToFollowerAndPersistMetadata, division, term, true, "snapshot");
     }
 
-    /** On the leader: whether a quorum has responded lately. If not, the leader steps down. */
+    /** Returns whether a quorum has responded to this leader recently. If not, the leader steps down. */
     public boolean checkLeadership() {
         Optional<?> leader = (Optional<?>) Objects.requireNonNull(call(members.getLeaderState, role));
         return Boolean.TRUE.equals(call(members.checkLeadership, leader.orElseThrow()));
     }
 
-    /** Takes the members from entries that have been appended. */
+    /** Updates the configuration from entries that have been appended. */
     public void updateMembers(List<LogEntryProto> entries) {
         call(members.updateConfiguration, state, entries);
     }
@@ -105,7 +114,7 @@ public final class RatisInternals {
         call(members.setLeaderElectionPause, role, isPaused);
     }
 
-    /** Starts the election timer of a division that began as no member. */
+    /** Starts the election timer of a division that was not a member when it started. */
     public void startAsFollower() {
         call(members.startAsPeer, division, RaftPeerRole.FOLLOWER);
     }
@@ -120,7 +129,9 @@ public final class RatisInternals {
         call(members.startLeaderElection, role, division, false);
     }
 
-    /** Asks the leader's own thread to step down and take a term. It takes no lock of the division, and does not wait. */
+    /**
+     * Asks the leader's own thread to step down and adopt a term. It takes no lock of the division, and does not wait.
+     */
     public static void stepDown(LeaderState leader, long higherTerm) {
         call(MEMBERS.get().submitStepDownEvent, leader, higherTerm, StepDownReason.HIGHER_TERM);
     }
@@ -180,7 +191,7 @@ public final class RatisInternals {
         }
     }
 
-    /** Each member has the name that it has in Ratis. */
+    /** The reflected fields and methods, each under its name in Ratis. */
     private static final class Members {
         final Class<?> server = type("server.impl.RaftServerImpl");
         final Class<?> serverState = type("server.impl.ServerState");

@@ -1,6 +1,6 @@
 /**
- * Authentication and authorization: certificates ({@link dev.minos.kv.security.Tls}) and bearer tokens
- * ({@link dev.minos.kv.security.Tokens}).
+ * Authentication and authorization. Start at {@link dev.minos.kv.security.Tls} for certificates, and
+ * {@link dev.minos.kv.security.Tokens} for bearer tokens.
  */
 @NullMarked
 package dev.minos.kv.security;

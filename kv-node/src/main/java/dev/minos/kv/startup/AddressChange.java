@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Announces a member that starts at other addresses than last time. The data directory tells, not the Raft
- * configuration, which may name a proxy. Runs on the starting thread.
+ * Announces the new addresses of a member that has moved since its last start. The old addresses come from the data
+ * directory, because the Raft configuration may name a proxy. Runs on the starting thread.
  */
 public record AddressChange(NodeConfig config, DataDirectory data, PeerHttp peers) {
     private static final Logger log = LoggerFactory.getLogger(AddressChange.class);
@@ -37,7 +37,10 @@ public record AddressChange(NodeConfig config, DataDirectory data, PeerHttp peer
     /** Builds of older formats cannot change a member's addresses. */
     private static final int MOVES_FORMAT = 4;
 
-    /** Call it before Raft starts: two processes with one member's data could vote twice. */
+    /**
+     * Refuses to start if this member still runs at its old address. Call it before Raft starts: two processes with one
+     * member's data could vote twice.
+     */
     public void refuseCopy(ClusterIdentity identity) throws KvNode.StartException {
         String old = Objects.requireNonNullElse(data.addresses(), current()).split("/", -1)[0];
         String id = config.self().id();
@@ -64,7 +67,7 @@ public record AddressChange(NodeConfig config, DataDirectory data, PeerHttp peer
         }
     }
 
-    /** Returns once the cluster has committed the addresses. */
+    /** Announces a move, and returns once the cluster has committed the addresses. */
     public void announce(RaftNode raft) throws KvNode.StartException, IOException, InterruptedException {
         long sinceNanos = System.nanoTime();
         int refusals = 0;
@@ -151,7 +154,9 @@ public record AddressChange(NodeConfig config, DataDirectory data, PeerHttp peer
         }
     }
 
-    /** A node that now listens on every interface is still reachable at its old host. */
+    /**
+     * Replaces a wildcard host by the old one, at which a node that now listens on every interface is still reachable.
+     */
     private static InetSocketAddress concrete(InetSocketAddress address, @Nullable String old) {
         return PeerAddresses.isWildcard(address) && old != null && !old.isEmpty()
                 ? new InetSocketAddress(Peer.address(old).getHostString(), address.getPort())

@@ -1,4 +1,6 @@
-/** Start-up of a node: options, the data directory and admission to the cluster. Not API. */
+/**
+ * Start-up of a node: options, the data directory and admission to the cluster. Start at {@code NodeParts}. Not API.
+ */
 @NullMarked
 package dev.minos.kv.startup;
 

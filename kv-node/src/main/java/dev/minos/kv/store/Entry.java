@@ -25,7 +25,7 @@ public record Entry(
         this(value, version, expiresMillis, lease, null);
     }
 
-    /** The same without its value, to save memory; a caller that needs the value reads the key again. */
+    /** Returns this entry without its value, to save memory. A caller that needs the value reads the key again. */
     public Entry withoutValue() {
         return new Entry(OMITTED, version, expiresMillis, lease, attributes);
     }

@@ -43,21 +43,20 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * The keys of one Raft group on disk. One thread applies, any thread reads; the caller of close must ensure that no
- * read is in progress.
+ * The keys of one Raft group on disk. One thread applies commands, and any thread may read. The caller of
+ * {@link #close} must ensure that no read is in progress.
  *
- * <p>RocksDB's own write-ahead log is off: the Raft log is the write-ahead log. After a crash the store is at some
- * earlier position of the log, and because the position is written in the same batch as the data it knows which, so
- * that the entries after it are applied again and those before it are not (a compare-and-set applied twice would return
- * a different result).
+ * <p>RocksDB's write-ahead log is off, because the Raft log serves as one. After a crash, the store is at some earlier
+ * position of the log. That position is written in the same batch as the data, so exactly the entries after it are
+ * applied again. A compare-and-set that was applied twice would return a different result.
  *
- * <p>An iterator that cannot read the disk ends as if there were nothing more, so each has its status checked after its
+ * <p>An iterator that cannot read the disk ends as if there were nothing more, so its status is checked after each
  * loop: a replica that took an error for the end would diverge from the others.
  */
 public final class Store implements AutoCloseable {
     /**
-     * Term, index and the bytes that count towards a quota. Builds that do not maintain that count and the {@link Heads}
-     * write only the first two, as does a restore.
+     * The size of the applied record: term, index and the bytes that count towards a quota. Builds that do not maintain
+     * that count and the {@link Heads} write only the first two, as does a restore.
      */
     private static final int APPLIED_BYTES = 3 * Long.BYTES;
 
@@ -77,7 +76,7 @@ public final class Store implements AutoCloseable {
     private final Garbage garbage;
     private final StoreTables tables;
     private final LockDelays lockDelays = new LockDelays(System::nanoTime);
-    /** Held while an entry is applied. */
+    /** This lock is held while an entry is applied. */
     private final Lock applying = new ReentrantLock(true);
 
     private volatile Position applied;
@@ -122,7 +121,7 @@ public final class Store implements AutoCloseable {
             return new Store(options, db, limits);
         } catch (RocksDBException e) {
             if (db != null) {
-                // Else nobody can open the directory again, not even with a snapshot in place of the damaged files.
+                // An open database keeps the directory locked, even after a snapshot has replaced the damaged files.
                 db.close();
             }
             options.close();
@@ -130,12 +129,12 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** The last position whose effect the store holds. */
+    /** Returns the last position whose effect the store holds. */
     public Position applied() {
         return applied;
     }
 
-    /** The time of the last command; null if it had none. */
+    /** Returns the time of the last command, or null if it had none. */
     public @Nullable LogTime time() {
         return time;
     }
@@ -149,12 +148,15 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** The size of a key's record, which is a little more than its value, without loading it; 0 for an absent key. */
+    /**
+     * Returns the size of a key's record, which is a little more than its value, without loading it. Returns 0 for an
+     * absent key.
+     */
     public int recordBytes(byte[] key) {
         return heads.recordBytes(key);
     }
 
-    /** The value that {@link Command.SetMeta} recorded under this name, or null. */
+    /** Returns the value that {@link Command.SetMeta} recorded under this name, or null. */
     public byte @Nullable [] meta(String name) {
         try {
             return db.get(Spaces.cluster(name));
@@ -163,7 +165,7 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** A lease, or null when it has expired, was revoked or never existed. */
+    /** Returns a lease, or null if it has expired, was revoked or never existed. */
     public @Nullable LeaseState lease(long id) {
         try {
             return leases.stored(id);
@@ -172,7 +174,10 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** The keys of a lease that pass a filter, in their order, up to the one with which they reach {@code maxBytes}. */
+    /**
+     * Returns the keys of a lease that pass a filter, in their order, up to the one with which they reach
+     * {@code maxBytes}.
+     */
     public List<byte[]> keysOfLease(long id, Predicate<byte[]> filter, long maxBytes) {
         try {
             return leases.keys(id, filter, maxBytes);
@@ -181,12 +186,17 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** The results of the transaction at a log index that did not return them itself; null once they are dropped. */
+    /**
+     * Returns the stored results of the transaction at a log index, which it did not return itself. Returns null once
+     * they are dropped.
+     */
     public @Nullable List<OperationResult> results(long index) {
         return receipt(Receipts.key(index));
     }
 
-    /** The same for a transaction that may have shared its log entry. */
+    /**
+     * Returns the stored results of a transaction that may have shared its log entry, or null once they are dropped.
+     */
     public @Nullable List<OperationResult> results(long index, Command.Txn txn) {
         List<OperationResult> alone = results(index);
         return alone != null ? alone : receipt(Receipts.key(index, txn));
@@ -200,7 +210,10 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** The result of a retry that must not enter the log, which might apply it again; null for any other command. */
+    /**
+     * Returns the result of a retry that must not enter the log, where it might be applied again. Returns null for any
+     * other command.
+     */
     public @Nullable Result recall(Command command) {
         try {
             return commands.beforeLog(applied.index(), command);
@@ -214,7 +227,7 @@ public final class Store implements AutoCloseable {
         return view(view -> lockDelays.screen(transaction, view));
     }
 
-    /** False for a new client while the store remembers as many as it may. */
+    /** Returns false for a new client while the store remembers the maximum number of clients. */
     public boolean hasRoomFor(Session session) {
         try {
             return sessions.hasRoomFor(session.client());
@@ -223,25 +236,25 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** The most that keys, values and leases may take together; 0 for no limit. */
+    /** Returns the limit on the total size of keys, values and leases, or 0 if there is none. */
     public long quotaBytes() {
         return quota.limit();
     }
 
-    /** What counts towards the quota; 0 where there is none, since nothing is counted then. */
+    /** Returns the bytes that count towards the quota. Without a quota nothing is counted, and it returns 0. */
     public long usedBytes() {
         return quota.used();
     }
 
-    /** How long writes have waited for compactions since the store was opened. */
+    /** Returns how long writes have waited for compactions since the store was opened. */
     public long compactionWaitNanos() {
         return garbage.waitedNanos();
     }
 
     /**
-     * Keys with a prefix, after a key, from one snapshot.
+     * Returns the keys with a prefix, after a key, from one snapshot.
      *
-     * @param after null to begin with the first
+     * @param after the key after which the page begins; null for the first page
      * @param maxBytes the page ends before its values become larger than this, but has one key at least
      */
     public Page page(byte[] prefix, byte @Nullable [] after, int limit, long maxBytes) {
@@ -256,27 +269,29 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * The same, with an index that is at least that of the last deletion of a key, or of any key with a prefix, in that
-     * state. The index never decreases, and replicas in the same state have the same.
+     * Reads one state of the store, and passes the reader an index that is at least that of the last deletion of a key,
+     * or of any key with a prefix, in that state. The index never decreases, and is equal on replicas in the same
+     * state.
      */
     public <T> T view(byte[] key, boolean isPrefix, BiFunction<View, Long, T> reader) {
         return View.read(db, () -> events.lastDeletion(key, isPrefix, applying), applying, reader);
     }
 
-    /** Changes after a cursor, in order; null when some of them have been compacted. */
+    /** Returns the changes after a cursor, in order, or null if some of them have been compacted. */
     public @Nullable List<Event> eventsAfter(Event.Cursor cursor, int limit) {
         return eventsAfter(cursor, new byte[0], limit);
     }
 
     /**
-     * The same for a caller that keeps only the keys with a prefix. A large prefix delete, whose single changes are not
-     * recorded, gives null only if it overlaps that prefix; otherwise it appears as the deletion of its own prefix.
+     * Returns the changes after a cursor for a caller that keeps only the keys with a prefix, or null if some have been
+     * compacted. A large prefix delete, whose single changes are not recorded, gives null only if it overlaps that
+     * prefix; otherwise it appears as the deletion of its own prefix.
      */
     public @Nullable List<Event> eventsAfter(Event.Cursor cursor, byte[] watched, int limit) {
         return events.after(cursor, watched, limit);
     }
 
-    /** The keys of the changes after a cursor, in order. */
+    /** Returns the keys of the changes after a cursor, in order. */
     public ChangedKeys changedKeys(Event.Cursor cursor, int limit) {
         return events.keysAfter(cursor, limit);
     }
@@ -286,12 +301,12 @@ public final class Store implements AutoCloseable {
         return events.skip(cursor, watched);
     }
 
-    /** Changes up to this log index cannot be watched any more. */
+    /** Returns the log index up to which changes can no longer be watched. */
     public long forgottenUpTo() {
         return events.forgottenUpTo();
     }
 
-    /** When the next key, lease, lock delay or client id expires, {@link Change#NEVER} when none does. */
+    /** Returns when the next key, lease, lock delay or client id expires, or {@link Change#NEVER} if none does. */
     public long nextExpiryMillis() {
         try {
             return Keys.earlier(
@@ -301,7 +316,7 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** Up to {@code limit} leases whose time is over, the earliest first. */
+    /** Returns up to {@code limit} leases that are past their deadline, the earliest first. */
     public List<LeaseState> overdueLeases(long nowMillis, int limit) {
         try {
             return leases.due(nowMillis, limit);
@@ -310,7 +325,7 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** Up to {@code limit} leases that end soonest, without those of Consul's sessions. */
+    /** Returns up to {@code limit} leases that end soonest, without those of Consul's sessions. */
     public List<LeaseState> leases(int limit) {
         try {
             return leases.due(Long.MAX_VALUE, limit, id -> !LockSession.isSessionLease(id));
@@ -319,7 +334,7 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** Whether a lease was extended by {@link Command.Grace} and has not been renewed since. */
+    /** Returns whether a lease was extended by {@link Command.Grace} and has not been renewed since. */
     public boolean hadGrace(LeaseState lease) {
         try {
             return leases.hadGrace(lease);
@@ -328,7 +343,7 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** An estimate of the work of a command if it were applied now: one per key and per KiB, {@code limit} at most. */
+    /** Estimates the work of a command if it were applied now: one per key and per KiB, {@code limit} at most. */
     public int cost(Command command, int limit) {
         try {
             return costs.of(command, limit);
@@ -339,7 +354,7 @@ public final class Store implements AutoCloseable {
 
     /**
      * Visits the keys of a prefix delete on the calling thread, while entries are applied, so that applying the delete
-     * takes little time. One thread at a time; a later call replaces the preparation.
+     * takes little time. Only one thread may call it at a time, and a later call replaces the preparation.
      *
      * @return false if too many of the keys have a time to live or a lease to remove them in one log entry
      */
@@ -374,12 +389,12 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** Applies the command of the log entry at this position; only ever called with growing positions. */
+    /** Applies the command of the log entry at this position. Positions must increase from call to call. */
     public Result apply(Position position, Command command) {
         return apply(position, new CommandCodec.Timed(command, null));
     }
 
-    /** The same with the entry's time, on which no result depends. */
+    /** Applies the command of a log entry and records the entry's time, on which no result depends. */
     public Result apply(Position position, CommandCodec.Timed entry) {
         if (position.index() <= applied.index()) {
             throw new IllegalArgumentException(position + " is already applied, the store is at " + applied);
@@ -429,7 +444,7 @@ public final class Store implements AutoCloseable {
         return quota.counted() + events.bytes() + receipts.bytes();
     }
 
-    /** Any thread, also after {@link #close}. */
+    /** Returns the store's usage. Any thread may call it, even after {@link #close}. */
     public Usage usage() {
         return usage;
     }
@@ -438,7 +453,7 @@ public final class Store implements AutoCloseable {
         return tables;
     }
 
-    /** For {@link StoreDump}. */
+    /** Returns the database, for {@link StoreDump}. */
     RocksDB db() {
         return db;
     }

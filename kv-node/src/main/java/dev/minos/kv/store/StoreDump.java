@@ -55,7 +55,7 @@ public final class StoreDump {
         requireRoom(db, 0);
     }
 
-    /** The same, and for this many bytes besides. */
+    /** Throws unless the disk has room for a checkpoint and for this many further bytes. */
     static void requireRoom(RocksDB db, long bytes) throws IOException {
         try {
             long needed = bytes + db.getLongProperty("rocksdb.cur-size-all-mem-tables") + CHECKPOINT_BYTES;

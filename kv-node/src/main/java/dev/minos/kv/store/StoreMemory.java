@@ -42,7 +42,7 @@ public final class StoreMemory implements AutoCloseable {
         return of(bytes, 1);
     }
 
-    /** The same for this many stores, which also share the file descriptors. */
+    /** Returns the memory for this many stores, which also share the file descriptors. */
     public static StoreMemory of(long bytes, int stores) throws IOException {
         if (bytes < LEAST_BYTES) {
             throw new IllegalArgumentException(bytes + " bytes are too few for a store");

@@ -1,7 +1,7 @@
 /**
- * What every replica agrees on: {@link dev.minos.kv.store.Command}s go in, one at a time and in log order, and
- * {@link dev.minos.kv.store.Result}s come out; {@link dev.minos.kv.store.Store} keeps the keys on disk. Nothing here
- * knows of Raft or HTTP, and nothing here looks at a clock.
+ * The replicated state machine. Start at {@link dev.minos.kv.store.Store}, which keeps the keys on disk. It applies
+ * each {@link dev.minos.kv.store.Command} in log order, one at a time, and returns a {@link dev.minos.kv.store.Result}.
+ * The package knows nothing of Raft or HTTP, and no result depends on a local clock.
  */
 @NullMarked
 package dev.minos.kv.store;

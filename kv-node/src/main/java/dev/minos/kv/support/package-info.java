@@ -1,4 +1,7 @@
-/** Background threads, durable files and error messages, for every part of the node. */
+/**
+ * Independent helpers for every part of the node: background threads ({@code Daemons}), durable files
+ * ({@code DurableFiles}) and error messages ({@code Reasons}).
+ */
 @NullMarked
 package dev.minos.kv.support;
 

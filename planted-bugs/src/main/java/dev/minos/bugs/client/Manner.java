@@ -15,7 +15,7 @@ import java.util.Map;
 
 /** A style of client; as a system it is healthy nodes with such clients. Safe for use by many threads. */
 public abstract class Manner extends StandardNodes {
-    /** The same nodes with such clients. */
+    /** Returns the given nodes as a system whose clients have this style. */
     public SystemUnderTest around(MinosSystem nodes, long seed) {
         return new ForwardingSystem(nodes) {
             @Override

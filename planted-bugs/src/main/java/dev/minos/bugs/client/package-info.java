@@ -1,7 +1,7 @@
 /**
- * Other styles of client. The built-in workloads read and write registers by one request each; most of a node's other
- * guarantees (retries, pages, versions, batches, keys that expire) shows in registers, too, once they are written or
- * read that way. Each class is a system for {@code --system} of its own: healthy nodes and these clients. Start at
+ * Clients that use more of the node's API. The built-in workloads read and write a register with one request each.
+ * These clients use retries, pages, versions, batches or expiring keys for it, so that a register's history also shows
+ * most bugs in those features. Each class is a value for {@code --system}: healthy nodes with such clients. Start at
  * {@link dev.minos.bugs.client.Manner}.
  */
 @NullMarked

@@ -23,7 +23,7 @@ public final class DeleteOnLeaderOnly extends PlantedBug {
                 Hunt.by("healthy"));
     }
 
-    /** The same entry; a barrier, which changes nothing, if it was to delete. */
+    /** Returns the entry unchanged, unless it is a delete: then returns a barrier, which changes nothing. */
     public static TransactionContext withoutDelete(StateMachine machine, TransactionContext transaction) {
         LogEntryProto entry = transaction.getLogEntry();
         try {

@@ -1,4 +1,4 @@
-/** Supports {@code evidence/planted.py}, which measures {@code minos search}. */
+/** Supports {@code evidence/planted.py}, which measures {@code minos search}. Start at {@code EvidenceCommand}. */
 @NullMarked
 package dev.minos.bugs.search;
 

@@ -18,8 +18,8 @@ public final class ClockControl {
     }
 
     /**
-     * The settings of libfaketime. Its "monotonic fix" is for C libraries older than 2.30; with a newer one it makes
-     * every timed wait of a JVM return at once, and an idle JVM burns two CPUs.
+     * Returns the environment variables of libfaketime. Its "monotonic fix" is for C libraries older than 2.30; with a
+     * newer one it makes every timed wait of a JVM return at once, and an idle JVM burns two CPUs.
      */
     public Map<String, String> environment() {
         return Map.of(
@@ -35,7 +35,7 @@ public final class ClockControl {
                 "0");
     }
 
-    /** Whether the clock is now the caller's alone to set. */
+    /** Claims the clock for one owner. Returns false if another owner has it. */
     public synchronized boolean take(Object newOwner) {
         if (owner != null && owner != newOwner) {
             return false;
@@ -56,7 +56,7 @@ public final class ClockControl {
         return machine.read(environment());
     }
 
-    /** Whether the process takes its time from this clock. */
+    /** Returns whether the process takes its time from this clock. */
     public boolean rules(long pid) throws IOException {
         return machine.rules(pid);
     }

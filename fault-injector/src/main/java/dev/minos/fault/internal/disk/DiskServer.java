@@ -23,8 +23,8 @@ public final class DiskServer {
     private DiskServer() {}
 
     /**
-     * Arguments: the directory, the store and the seed of {@link VolatileDisk#over}. Prints {@code ok} and its pid
-     * first.
+     * Serves the disk whose directory, store and seed are the arguments, as for {@link VolatileDisk#over}. It first
+     * prints {@code ok} and its pid.
      */
     public static void main(String[] arguments) throws IOException {
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

@@ -9,11 +9,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A disk that a {@link DiskServer} on another machine holds. One request at a time. */
+/** A disk that a {@link DiskServer} on another machine holds. It sends one request at a time. */
 public final class RemoteDisk implements Disk {
-    /** An fsync may be slower by a minute, and a look at the disk makes one. */
+    /** The timeout of a request. A fault may delay an fsync by a minute, and a probe of the disk makes one. */
     private static final Duration PATIENCE = Duration.ofMinutes(3);
-    /** So long at most others wait while an fsync is awaited. */
+    /** A wait for an fsync is split into requests of this length, so that other requests wait no longer than that. */
     private static final long SLICE_MILLIS = 200;
 
     /** The connection to the server. */
@@ -35,7 +35,7 @@ public final class RemoteDisk implements Disk {
         this.server = server;
     }
 
-    /** The result in a response, without the leading {@code ok}; an error response is thrown as an exception. */
+    /** Returns the result in a response, without the leading {@code ok}. Throws if the response is an error. */
     public static String said(String answer) throws IOException {
         if (answer.startsWith(DiskServer.OK)) {
             return answer.substring(DiskServer.OK.length());

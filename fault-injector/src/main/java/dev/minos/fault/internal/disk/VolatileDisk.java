@@ -39,9 +39,9 @@ import org.jspecify.annotations.Nullable;
  * use by many threads.
  *
  * <p><b>Bytes</b>: what has been written to a file since its last fsync (or fdatasync, or a write with O_DSYNC) is lost
- * in a power failure. Pages that a process wrote through a shared mapping belong to it as soon as the kernel hands them
- * over, which it does on msync, fsync and at the end of the process. As a kernel's flusher would, the disk makes a file
- * durable by itself once 64 MiB of it are not.
+ * in a power failure. Pages that a process wrote through a shared mapping count as written as soon as the kernel hands
+ * them over, which it does on msync, fsync and at the end of the process. As a kernel's flusher would, the disk makes a
+ * file durable by itself once 64 MiB of it are unsynced.
  *
  * <p><b>Names</b>: see {@link Tree}.
  *
@@ -49,10 +49,16 @@ import org.jspecify.annotations.Nullable;
  * mounts again. sync(2) and syncfs(2) arrive through {@link SyncCalls}.
  */
 public final class VolatileDisk implements Disk {
-    /** Of the files that a power failure changed. Reading all of a store would keep it down for long. */
+    /**
+     * The maximum number of changed files that are compared after a power failure. Reading them all would keep a node
+     * down for long.
+     */
     private static final int MOST_COMPARED = 8;
 
-    /** Reading a preallocated log of 64 MiB to its end would keep a node down for seconds. */
+    /**
+     * The number of bytes that are compared in each file. Reading a preallocated log of 64 MiB to its end would keep a
+     * node down for seconds.
+     */
     private static final int COMPARED_BYTES = 4 << 20;
 
     private final Path directory;
@@ -69,7 +75,7 @@ public final class VolatileDisk implements Disk {
     private Session session;
 
     private @Nullable PathMatcher holding;
-    /** The file whose fsync stands still. */
+    /** The file whose fsync is blocked. */
     private @Nullable Inode victim;
 
     /** The paths that the last power failure changed. */
@@ -112,7 +118,7 @@ public final class VolatileDisk implements Disk {
     }
 
     /**
-     * An empty disk over an empty directory, which is created if absent.
+     * Mounts an empty disk over an empty directory, which is created if absent.
      *
      * @param store a sibling directory that does not exist yet, for the durable data; deleted when the disk is closed
      * @param seed determines which requests fail under a fault
@@ -130,7 +136,7 @@ public final class VolatileDisk implements Disk {
         return disk;
     }
 
-    /** The same in the current mount namespace; the caller must ensure that nothing stays mounted. */
+    /** Mounts an empty disk in the current mount namespace. The caller must ensure that nothing stays mounted. */
     static VolatileDisk mounted(Path directory, Path store, long seed) throws IOException {
         Files.createDirectories(directory);
         try (var entries = Files.newDirectoryStream(directory)) {
@@ -143,7 +149,8 @@ public final class VolatileDisk implements Disk {
     }
 
     /**
-     * Why such disks are unavailable here, with a remedy; null when they are available inside the testbed's namespaces.
+     * Returns why such disks are unavailable here, with a remedy, or null if they are available inside the testbed's
+     * namespaces.
      */
     public static @Nullable String obstacle() {
         Path device = Path.of(FuseMount.DEVICE);
@@ -279,7 +286,10 @@ public final class VolatileDisk implements Disk {
         victim = null;
     }
 
-    /** Under the lock. The first that matches and has something to write; then every other. */
+    /**
+     * Returns whether an fsync of this file must block. The first to block is one whose file matches and has data to
+     * write; after it, all block. The caller holds the lock.
+     */
     private boolean isHeld(Inode inode) throws IOException {
         PathMatcher matcher = holding;
         if (matcher == null || inode == probe) {

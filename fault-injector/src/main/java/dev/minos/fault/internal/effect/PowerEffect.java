@@ -21,17 +21,22 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
- * Power failures, proven by reading the files again through the kernel: nothing is seen but what was durable. A power
- * failure of all is one of all at once: first no fsync ends any more, on no disk, then all nodes are killed, then the disks
- * forget. What a node has acknowledged since the disks stand still without waiting for them is lost for certain.
- * At a crash point only that node waits, and the others fail wherever they are.
+ * Simulates a power failure, and verifies it by reading the files again through the kernel: only durable data may be
+ * visible.
+ *
+ * <p>The targeted nodes fail at once. First every fsync is blocked on all their disks, then the nodes are killed, and
+ * then the disks drop their unsynced data. A write that a node acknowledged in that time without waiting for its fsync
+ * is certainly lost. At a crash point only that node is blocked, and the others fail wherever they are.
  */
 public final class PowerEffect extends NodeEffect {
     private static final Duration FSYNC_PATIENCE = Duration.ofSeconds(15);
-    /** So long at most the disks stand still before the power fails. */
+    /** The longest wait for an fsync to block before the power fails. */
     private static final Duration STANDSTILL = Duration.ofSeconds(1);
 
-    /** And for so long after the first fsync. Whatever a store acknowledges meanwhile is not durable. */
+    /**
+     * How long the nodes keep running after the first blocked fsync. Nothing that a store acknowledges meanwhile is
+     * durable.
+     */
     private static final Duration WITHOUT_FSYNCS = Duration.ofMillis(150);
 
     private static final int MOST_PATHS = 4;
@@ -66,7 +71,7 @@ public final class PowerEffect extends NodeEffect {
             try {
                 failPower();
             } finally {
-                // Not at healing, when the held fsyncs may be those of the next power failure.
+                // Release the fsyncs now: at healing, the held ones may belong to the next power failure.
                 ForEach.forEach(aimedAt, this::releaseFsync);
             }
         } finally {
@@ -132,7 +137,7 @@ public final class PowerEffect extends NodeEffect {
         }
     }
 
-    /** @param wanted whether there must be one at each node */
+    /** @param wanted whether an fsync must be blocked at each node for the fault to apply */
     private void holdFsyncs(boolean wanted) throws IOException, CannotInjectException {
         List<String> alive =
                 aimedAt.stream().filter(node -> cluster.process(node).isAlive()).toList();

@@ -18,12 +18,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Processes that get too little, proven by what the kernel says of them; what they used meanwhile is told. */
+/**
+ * Limits the CPU, priority or memory of processes, and verifies the limit with the kernel. The evidence of healing
+ * reports the CPU time that they used meanwhile.
+ */
 public final class ScarcityEffect extends NodeEffect {
-    /** Who is held short now, of all clusters: a second fault by the same means would undo the first one. */
+    /**
+     * The processes that have a limit now, in all clusters. A second fault with the same mechanism would undo the
+     * first.
+     */
     private static final Set<Held> SCARCE = ConcurrentHashMap.newKeySet();
 
-    /** A process, by its niceness or by its control group. */
+    /** A process that is limited by its niceness, or else by its control group. */
     private record Held(NodeProcess process, boolean nice) {}
 
     private final Set<Held> held = new HashSet<>();

@@ -5,12 +5,15 @@ import java.util.List;
 /**
  * One way to write a fault that {@link FaultParser} reads. A search draws every fault from these forms.
  *
- * @param weight its share among related faults, by how often it triggers a bug for the time that it takes
- * @param leastNodes the smallest cluster in which it makes a difference
- * @param words those after the verb. Braces hold a node, a quantity, or alternatives that bars separate
+ * @param weight the form's share among related faults, by how often it triggers a bug for the time that it takes
+ * @param leastNodes the smallest cluster in which the form makes a difference
+ * @param words the words after the verb. Braces hold a node, a quantity, or alternatives that bars separate
  */
 public record FaultForm(double weight, int leastNodes, String words) {
-    /** The most usual form comes first. {@code FaultLanguageTest} has the reason for each kind without one. */
+    /**
+     * Returns the forms of a kind, the most usual first. {@code FaultLanguageTest} has the reason for each kind without
+     * one.
+     */
     public static List<FaultForm> of(FaultKind kind) {
         return switch (kind) {
             case ISOLATE -> only(4, 2, "{node}");

@@ -145,7 +145,7 @@ public enum FaultKind {
         Fault parse(FaultKind kind, List<String> words);
     }
 
-    /** The examples leave out the verb. */
+    /** Creates a row whose examples are given without the verb. */
     FaultKind(
             Parser parser,
             Impact impact,
@@ -166,12 +166,12 @@ public enum FaultKind {
         return find(fault.line()).orElseThrow(() -> new IllegalStateException("the table lacks " + fault.line()));
     }
 
-    /** Empty if the line begins with no known verb. */
+    /** Returns the kind of a line, or empty if it begins with no known verb. */
     public static Optional<FaultKind> find(String line) {
         return Optional.ofNullable(BY_VERB.get(verbOf(line)));
     }
 
-    /** The first word of a line, known or not. */
+    /** Returns the first word of a line, even if it is no known verb. */
     public static String verbOf(String line) {
         String text = line.strip();
         int end = 0;
@@ -181,7 +181,9 @@ public enum FaultKind {
         return text.substring(0, end);
     }
 
-    /** What a search counts a line as: its verb, and for an operation also its name. */
+    /**
+     * Returns the name under which a search counts a line: its verb, and for an {@code admin} fault also the operation.
+     */
     public static String nameOf(String line) {
         return line.startsWith("admin ") ? line.replaceFirst("^(admin \\S+).*", "$1") : verbOf(line);
     }
@@ -214,17 +216,19 @@ public enum FaultKind {
         return mechanism;
     }
 
-    /** Whether the fault decides when its nodes start again, so that the supervisor must leave them down. */
+    /** Returns whether the fault decides when its nodes start again, so that the supervisor must leave them down. */
     public boolean holdsNodesDown() {
         return !impact.isOnLinks() && this != SLOW_FSYNC && this != CLOCK && this != ADMIN;
     }
 
-    /** What a fault that must stop its nodes gracefully has tested if that needed SIGKILL. Any other fault is itself. */
+    /**
+     * Returns the kind that a graceful stop has in effect tested if it needed SIGKILL. Any other kind returns itself.
+     */
     public FaultKind withSigkill() {
         return Map.of(STOP, KILL, ROLL, RESTART).getOrDefault(this, this);
     }
 
-    /** Whether it restarts its nodes one at a time. */
+    /** Returns whether the fault restarts its nodes one at a time. */
     public boolean takesTurns() {
         return this == ROLL || changesBuild();
     }
@@ -233,7 +237,7 @@ public enum FaultKind {
         return mechanism == Mechanism.BUILDS;
     }
 
-    /** Whole lines, one for each form of the fault. */
+    /** Returns a complete example line for each form of the fault. */
     public List<String> examples() {
         return examples.stream().map(rest -> verb() + " " + rest).toList();
     }

@@ -57,7 +57,7 @@ public record LinkPattern(Target from, Target to, Direction direction) {
         return from.text() + ">" + to.text();
     }
 
-    /** The same links with every role but "all" replaced by the nodes that have it now. */
+    /** Returns this pattern with every role but "all" replaced by the nodes that have it now. */
     LinkPattern resolve(Scope scope) throws CannotInjectException {
         return new LinkPattern(fixed(from, scope), fixed(to, scope), direction);
     }

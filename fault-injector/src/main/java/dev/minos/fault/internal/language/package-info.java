@@ -1,4 +1,6 @@
-/** The language of faults: its parser, the parts of a line, and what is known of each kind. Start at {@link FaultKind}. */
+/**
+ * The language of faults: its parser, the parts of a line, and the properties of each kind. Start at {@link FaultKind}.
+ */
 @NullMarked
 package dev.minos.fault.internal.language;
 

@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
  * Classifies the exits and the crash lines of one node. The result is a pure function of the node's events, and an
  * instance is the state of that function after some of them. It belongs to one thread at a time.
  *
- * <p>A process is excused if it met an injected error and has not served normally since, whatever it logs. Its successor
- * inherits no excuse, so it must recover. Damaged files excuse every process that starts on them, because it may read them
- * at any time. A process that starts while it cannot reach its peers may give up, but not by a signal. Once they
- * are back, that excuse is late: it lasts a little longer, and only for words about the peers. A segmentation
- * fault is never excused. SIGBUS can be, because the kernel reports an I/O error in a mapped file with it.
+ * <p>A process is excused if it met an injected error and has not served normally since, whatever it logs. Its
+ * successor inherits no excuse, so it must recover. Damaged files excuse every process that starts on them, because it
+ * may read them at any time. A process that starts while it cannot reach its peers may give up, but not by a signal.
+ * Once they are back, that excuse is late: it lasts a little longer, and only if the process names the peers as its
+ * reason. A segmentation fault is never excused. SIGBUS can be, because the kernel reports an I/O error in a mapped
+ * file with it.
  */
 public final class ExitRule {
     /** A process that has begun to shut down may still acknowledge writes for a moment. */
@@ -30,7 +31,10 @@ public final class ExitRule {
     /** A status is weaker evidence than a write, but a replica may offer no other. */
     private static final Duration FOLLOWING = Duration.ofSeconds(5);
 
-    /** A process that used to take writes may refuse them because it is shutting down, or because it leads no more. */
+    /**
+     * A process that used to take writes may refuse them because it is shutting down, or because it is no longer the
+     * leader.
+     */
     private static final Duration DRAINING = Duration.ofSeconds(30);
 
     /** A wait for the peers that began before they were back may still time out. */
@@ -67,7 +71,9 @@ public final class ExitRule {
     }
 
     /**
-     * @param excuse a phrase that names the excuse, such as "after 'disk-full'"; otherwise empty
+     * The verdict on one exit or crash line.
+     *
+     * @param excuse a phrase that names the excuse, such as "after 'disk-full'"; empty if there is none
      * @param isLate whether the peers were back, so that the excuse fails if the process names another reason
      */
     public record Judgement(Verdict verdict, String excuse, boolean isLate) {
@@ -113,7 +119,7 @@ public final class ExitRule {
 
     ExitRule() {}
 
-    /** Whether the exit code is that of a signal which a program raises against itself. */
+    /** Returns whether the exit code is that of a signal which a program raises against itself. */
     public static boolean isFatal(int code) {
         return FATAL.contains(code);
     }
@@ -153,14 +159,17 @@ public final class ExitRule {
                 .orElse(Judgement.CRASH);
     }
 
-    /** The faults after which the node has yet to serve normally, once these events have happened. */
+    /** Returns the faults after which the node has yet to serve normally, once these events have happened. */
     public static List<ProcessEvent> recentFaults(List<ProcessEvent> events) {
         ExitRule rule = new ExitRule();
         events.forEach(rule::apply);
         return rule.faults.values().stream().map(fault -> fault.cause).toList();
     }
 
-    /** The lines of a process that cannot reach its peers are excused only if it does give up. */
+    /**
+     * Returns whether the next exit after this log position is excused. The lines of a process that cannot reach its
+     * peers are excused only if it does give up.
+     */
     private static boolean hasExcusedExitAfter(List<ProcessEvent> events, long endByte) {
         return ofExits(events).entrySet().stream()
                 .filter(exit -> exit.getKey().logBytes() >= endByte)
@@ -280,7 +289,7 @@ public final class ExitRule {
         return (error != null && error.notes(sign)) || matters;
     }
 
-    /** Whether a sign of service could change a judgement. */
+    /** Returns whether a sign of service could change a judgement. */
     boolean awaitsService() {
         return isRestarting || error != null || !faults.isEmpty();
     }

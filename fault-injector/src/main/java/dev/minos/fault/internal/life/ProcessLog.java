@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the life of each process of one node. Safe for use by many threads. Its lock comes after that of the process
- * and before that of the disk, and clients never wait for it.
+ * Records the life of each process of one node. Safe for use by many threads. The lock order is the process, this log,
+ * then the disk. Clients never wait for this log's lock.
  */
 public final class ProcessLog {
     private final Path log;
@@ -43,7 +43,10 @@ public final class ProcessLog {
 
     /** Counts the injected errors that the node has met. */
     public interface ErrorCount {
-        /** This count always grows, so that the node and the time of the fault decide. */
+        /**
+         * The count for errors that cannot be observed. It always grows, so that the fault's node and time alone
+         * decide.
+         */
         ErrorCount UNSEEN = System::nanoTime;
 
         long get() throws IOException;
@@ -51,7 +54,7 @@ public final class ProcessLog {
 
     /** Recognizes a process that has refused to start, and expects to be started again. */
     public interface Refusals {
-        /** Whether the log ends with a reason that the store's description allows after these events. */
+        /** Returns whether the log ends with a reason that the store's description allows after these events. */
         boolean ends(Path log, List<ProcessEvent> events);
     }
 
@@ -70,25 +73,28 @@ public final class ProcessLog {
         updating.run();
     }
 
-    /** A log for a user's own kind of process, which records nothing here and is only told that it may exit. */
+    /**
+     * Returns a log for a user's own implementation of a process. That process records nothing here, and is only told
+     * that it may exit.
+     */
     public static ProcessLog ofForeign(NodeProcess process) {
         ProcessLog lives = new ProcessLog(process.log());
         lives.foreign = process;
         return lives;
     }
 
-    /** Whether the starts and exits of the node are recorded here. */
+    /** Returns whether the starts and exits of the node are recorded here. */
     public synchronized boolean hasProcesses() {
         return current != null;
     }
 
-    /** Whether the latest process has exited. This takes no lock. */
+    /** Returns whether the latest process has exited. This takes no lock. */
     boolean isDown() {
         Life latest = current;
         return latest != null && latest.exit != null;
     }
 
-    /** One process. A new instance stands for a node that has not started yet. */
+    /** The life of one process. A new instance stands for a node that has not started yet. */
     public final class Life {
         private volatile ExitRule.@Nullable Judgement exit;
         private volatile boolean isSignalled;
@@ -148,7 +154,7 @@ public final class ProcessLog {
         }
     }
 
-    /** The time in which a fault injects errors. */
+    /** The period in which a fault injects errors. */
     public final class Exposure implements AutoCloseable {
         private final String fault;
         private final ErrorCount errors;
@@ -178,7 +184,7 @@ public final class ProcessLog {
         }
     }
 
-    /** To be called before the first error can strike. */
+    /** Begins a period in which a fault injects errors. Call it before the first error can occur. */
     public synchronized Exposure expose(String fault, ErrorCount errors) {
         Optional.ofNullable(foreign).ifPresent(NodeProcess::foreseeEnd);
         observe();
@@ -204,7 +210,7 @@ public final class ProcessLog {
         return rule.isDamaged();
     }
 
-    /** The condition must not block. */
+    /** Sets the condition under which the node counts as joining. The condition must not block. */
     public void joinsWhile(BooleanSupplier condition) {
         isJoining = condition;
     }
@@ -267,7 +273,10 @@ public final class ProcessLog {
         }
     }
 
-    /** An error that is new at this look may be the cause of every line since the previous one. */
+    /**
+     * Records the signs of service and the errors since the last call. A new error may be the cause of every line that
+     * the node has logged since then.
+     */
     private void observe() {
         long before = logBytes;
         updateLog();

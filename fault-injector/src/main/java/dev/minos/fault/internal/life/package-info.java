@@ -1,9 +1,10 @@
 /**
- * The life of the nodes' processes. A {@code ProcessLog} records what happened to them, {@code ExitRule} decides from that
- * record what is a crash, and the {@code Supervisor} restarts the nodes whose exit was not one. Not API.
+ * Records, judges and restarts the nodes' processes. Start at {@code ProcessLog}, which records their starts, signals
+ * and exits. Not API.
  *
- * <p>{@code ExitRule} is a pure function of that record, so a table can test it. One {@code Supervisor} for each
- * cluster restarts excused nodes, and all waits for them share a {@code RecoveryDeadline}.
+ * <p>{@code ExitRule} decides which exits are crashes. It is a pure function of that record, so a table can test it.
+ * One {@code Supervisor} for each cluster restarts the nodes whose exit is excused, and all waits for them share a
+ * {@code RecoveryDeadline}.
  */
 @NullMarked
 package dev.minos.fault.internal.life;

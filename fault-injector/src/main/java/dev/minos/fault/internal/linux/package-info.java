@@ -1,6 +1,6 @@
 /**
- * System calls of Linux that Java lacks, called through JNA: start at {@link dev.minos.fault.internal.linux.Descriptor} and
- * {@link dev.minos.fault.internal.linux.NetworkNamespace}.
+ * The Linux system calls that Java lacks, called through JNA. Start at
+ * {@link dev.minos.fault.internal.linux.Descriptor} and {@link dev.minos.fault.internal.linux.NetworkNamespace}.
  */
 @NullMarked
 package dev.minos.fault.internal.linux;

@@ -1,4 +1,4 @@
-/** The faults that the machine supports: start at {@link dev.minos.fault.internal.machine.Machine}. */
+/** Finds out which faults this machine supports. Start at {@link dev.minos.fault.internal.machine.Machine}. */
 @NullMarked
 package dev.minos.fault.internal.machine;
 

@@ -18,7 +18,10 @@ public enum Carrier {
                     : Tun.DEVICE + " cannot be opened: as root, modprobe tun; chmod 666 " + Tun.DEVICE;
         }
     },
-    /** The same switch with raw sockets on virtual Ethernet pairs, where TUN devices may not be opened. */
+    /**
+     * The testbed's switch with raw sockets on virtual Ethernet pairs, for machines where TUN devices may not be
+     * opened.
+     */
     VETH {
         @Override
         public @Nullable String obstacle() {

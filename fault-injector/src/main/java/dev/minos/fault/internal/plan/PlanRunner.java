@@ -71,7 +71,11 @@ public final class PlanRunner {
         follow(plan, null);
     }
 
-    /** The same in a fault phase of this length, at whose end triggers stop waiting; null if the plan sets its end. */
+    /**
+     * Follows a plan until it has finished or was stopped early, and all its faults are healed.
+     *
+     * @param phase the length of the fault phase, at whose end triggers stop waiting; null if the plan sets its end
+     */
     public void follow(Plan plan, @Nullable Duration phase) {
         long origin = System.nanoTime();
         StepTimes.Due start = new StepTimes.Due(0, injector.nanos());
@@ -233,8 +237,8 @@ public final class PlanRunner {
         }
 
         /**
-         * The same fault never meets itself: a node that was killed comes up again before it is killed again, even if that
-         * takes longer than planned. Only a trigger overrides this.
+         * Waits until no earlier instance of this fault is active: a node that was killed comes up before it is killed
+         * again, even if that takes longer than planned. Only a trigger overrides this.
          */
         private void takeTurn() {
             long latest = Math.max(bounds.plannedEndNanos(), System.nanoTime()) + LAST_TURNS.toNanos();

@@ -13,10 +13,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a step was due, and when its fault was active. Two steps have a written order or overlap only if they are due at a fixed
- * distance from the same moment: the start of the plan, or that of a step which follows a healing or an event.
+ * The times at which a step was due and its fault was active. A plan fixes the order or overlap of two steps only if
+ * they are due at a fixed distance from the same moment: the start of the plan, or that of a step which follows a
+ * healing or an event.
  *
- * @param isReplaced whether another step may end it early, so that only its own followers are sure to meet it
+ * @param isReplaced whether another step may end this one early, so that only its own followers are sure to overlap it
  * @param before the step to which this one is relative
  * @param healedNanos when the healing began
  */
@@ -32,13 +33,16 @@ record StepTimes(
         }
     }
 
-    /** Some faults act while they are injected, such as a rolling restart. A torn write only waits for an fsync meanwhile. */
+    /**
+     * Returns when a fault began to act. Some act while they are injected, such as a rolling restart, but a torn write
+     * only waits for an fsync meanwhile.
+     */
     static long begunNanos(FaultLog.Entry installed) {
         boolean waits = FaultKind.find(installed.fault()).orElse(null) == FaultKind.TORN_WRITE;
         return waits ? installed.nanos() : installed.begunNanos();
     }
 
-    /** A clause for each step that was so late that an overlap or an order of the plan did not happen. */
+    /** Returns a clause for each step that was so late that an overlap or an order of the plan did not happen. */
     static List<String> deviations(List<StepTimes> all) {
         return all.stream()
                 .sorted(Comparator.comparingLong(one -> one.due.nanos))
@@ -72,7 +76,7 @@ record StepTimes(
                 other.step.line());
     }
 
-    /** Whether the other is due while this fault is to be active. */
+    /** Returns whether the other step is due while this step's fault is planned to be active. */
     private boolean isToMeet(StepTimes other) {
         return due.nanos <= other.due.nanos
                 && other.due.nanos < due.nanos + holdNanos()

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** The same limit on each process of a node. */
+/** Applies one resource limit to each process of a node. */
 record JointLimit(List<Limit> limits) implements Limit {
     @Override
     public void impose() throws IOException {

@@ -1,4 +1,7 @@
-/** Resource limits and clocks of local processes. Not API. */
+/**
+ * Resource limits and clocks of local processes. Start at {@code Limits} and {@code LocalClock}; {@code ProcessGroup}
+ * runs a node of several processes. Not API.
+ */
 @NullMarked
 package dev.minos.fault.internal.process;
 

@@ -11,9 +11,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 
-/** One directed link: what is wrong with it now, and the connections that use it. Owned by the loop's thread. */
+/** The current faults of one directed link, and the connections that use it. Owned by the selector loop's thread. */
 public final class LinkState {
-    /** Safe to read from every thread. */
+    /** The number of bytes that have crossed the link. Any thread may read it. */
     public final LongAdder bytes = new LongAdder();
 
     private final Random random;
@@ -67,7 +67,7 @@ public final class LinkState {
         return treatment.cut();
     }
 
-    /** Whether no byte may be delivered over the link now. */
+    /** Returns whether no byte may be delivered over the link now. */
     boolean isBlocked() {
         return treatment.cut() || treatment.stalled();
     }
@@ -76,12 +76,12 @@ public final class LinkState {
         return resetting;
     }
 
-    /** Whether bytes may be handed on as soon as they are read. */
+    /** Returns whether bytes may be forwarded as soon as they are read. */
     boolean isPlain() {
         return !isBlocked() && treatment.delayNanos() == 0 && treatment.bytesPerSecond() == 0;
     }
 
-    /** When a byte that is read now is due at the other end. */
+    /** Returns when a byte that is read now is due at the other end. */
     long dueNanos() {
         long jitter = treatment.jitterNanos() == 0
                 ? 0
@@ -97,7 +97,7 @@ public final class LinkState {
         return closeDelayNanos;
     }
 
-    /** How many of the bytes may cross now; a bucket that holds a tenth of a second at most. */
+    /** Returns how many of the bytes may cross now. The token bucket holds at most a tenth of a second's worth. */
     int allowed(int wanted) {
         if (treatment.bytesPerSecond() == 0) {
             return wanted;
@@ -116,7 +116,7 @@ public final class LinkState {
         }
     }
 
-    /** When so many bytes, or at least one, may cross. */
+    /** Returns when the throttle lets the next part of these bytes cross, which is at least one byte. */
     long allowedAtNanos(int wanted) {
         double missing = Math.max(1, Math.min(wanted, treatment.bytesPerSecond() / 20.0)) - allowance;
         return System.nanoTime() + Math.max(100_000, (long) (missing / treatment.bytesPerSecond() * 1e9));

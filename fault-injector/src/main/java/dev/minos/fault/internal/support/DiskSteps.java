@@ -5,40 +5,45 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The steps of a node on its disk, and what a fault can do at them. Safe for use by many threads. */
+/**
+ * Reports a node's file operations (steps), and lets a fault crash or fail one of them. Safe for use by many threads.
+ */
 public interface DiskSteps {
-    /** The key, in the evidence of a power failure, of what the disk did that ext4 on a usual device does not. */
+    /**
+     * The key of a fact in a power failure's evidence. The fact says what the disk did that ext4 on a usual device does
+     * not.
+     */
     String HARSHNESS = "disk";
 
-    /** A store that gives its files random names has no end of steps. */
+    /** The limit on distinct steps. A store that gives its files random names has infinitely many. */
     int MOST_STEPS = 400;
 
-    /** What becomes of a held step. */
+    /** The outcome of a held step. */
     enum Fate {
-        /** It waits until its process is killed, and never happens. */
+        /** The step waits until its process is killed, and never happens. */
         CRASH,
-        /** The same, but a torn power failure finds its data on the way to the disk. */
+        /** The step waits until its process is killed, and a torn power failure then writes a part of its data. */
         TEAR,
-        /** It fails with EIO. */
+        /** The step fails with EIO. */
         ERROR
     }
 
     /**
-     * Begins a run, or with null ends it. Names that ext4 would keep by now are durable on a strict disk too, and so
-     * is data whose fsync failed in an earlier run.
+     * Sets the listener at the start of a run; null ends the run. Names that ext4 would keep by now become durable on a
+     * strict disk too, and so does data whose fsync failed in an earlier run.
      *
-     * @param listener hears of each step before it happens, and says whether it is still to be held
-     * @return the steps that no listener has heard of, such as those of the first start
+     * @param listener is notified of each step before it happens, and says whether the step is still to be held
+     * @return the steps that no listener was notified of, such as those of the first start
      */
     Set<FileStep> listen(@Nullable Function<DiskCall, BooleanSupplier> listener);
 
-    /** The next steps are those of a new process. */
+    /** Records that the next steps are those of a new process. */
     void restarted();
 
     /**
-     * Decides the fate of the step that is held; null if there is none that can have it.
+     * Decides the fate of the held step, and returns that step. Returns null if no held step can have this fate.
      *
-     * @param first runs only if there is one, before the node can notice
+     * @param first runs only if there is such a step, before the node can notice
      */
     @Nullable
     FileStep strike(Fate fate, Runnable first);
@@ -46,10 +51,10 @@ public interface DiskSteps {
     /** Counts the reads that have failed. The kernel retries a read, so the file stays unreadable from there on. */
     long failedReads();
 
-    /** Makes that file readable again. */
+    /** Makes the file whose read has failed readable again. */
     void healReads();
 
-    /** The paths with changes that a power failure would lose now. */
+    /** Returns the paths with changes that a power failure would lose now. */
     Set<String> unsynced();
 
     /**

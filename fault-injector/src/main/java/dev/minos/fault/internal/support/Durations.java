@@ -10,7 +10,7 @@ public final class Durations {
 
     private Durations() {}
 
-    /** Reads one; an {@link IllegalArgumentException} says what was expected. */
+    /** Parses a duration, or throws an {@link IllegalArgumentException} that says what was expected. */
     public static Duration parse(String text) {
         Matcher matcher = TEXT.matcher(text);
         if (!matcher.matches()) {
@@ -30,7 +30,7 @@ public final class Durations {
         return Duration.ofNanos(nanos);
     }
 
-    /** The shortest exact text: {@code parse(text(d))} equals {@code d} for everything under 30 years. */
+    /** Returns the shortest exact text: {@code parse(text(d))} equals {@code d} for everything under 30 years. */
     public static String text(Duration duration) {
         long nanos = duration.toNanos();
         for (String unit : new String[] {"s", "ms", "us"}) {

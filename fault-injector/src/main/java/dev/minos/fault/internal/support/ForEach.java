@@ -4,7 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Collection;
 
-/** The same done to several, one after the other: one that fails is no reason to leave out the rest. */
+/** Applies an action to several items in turn, and continues with the rest if one fails. */
 public final class ForEach {
     public interface Work<T> {
         void on(T one) throws IOException;

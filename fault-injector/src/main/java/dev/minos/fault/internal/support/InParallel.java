@@ -10,7 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** The same done to several nodes at the same time, by a thread for each. */
+/** Applies an action to several nodes in parallel, with a thread for each. */
 public final class InParallel {
 
     private InParallel() {}
@@ -20,7 +20,7 @@ public final class InParallel {
         forEach(all, all.size(), work);
     }
 
-    /** The same with a limited number of threads. */
+    /** Applies the action with a limited number of threads, and returns when all items are done. */
     public static <T> void forEach(Collection<T> all, int threads, ForEach.Work<T> work) throws IOException {
         List<Callable<Boolean>> tasks = all.stream()
                 .<Callable<Boolean>>map(one -> () -> {

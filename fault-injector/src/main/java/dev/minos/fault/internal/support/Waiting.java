@@ -14,12 +14,15 @@ public final class Waiting {
 
     private Waiting() {}
 
-    /** Whether the condition came true in time; an interrupt ends the wait early and stays set. */
+    /** Returns whether the condition came true in time. An interrupt ends the wait early, and its flag stays set. */
     public static boolean until(BooleanSupplier condition, Duration patience) {
         return until(condition, patience, MAX_PERIOD_NANOS);
     }
 
-    /** The same for a cheap condition whose moment matters: it is polled every few milliseconds throughout. */
+    /**
+     * Waits as {@link #until} does, but polls every few milliseconds throughout. Use it for a cheap condition whose
+     * moment matters.
+     */
     public static boolean closelyUntil(BooleanSupplier condition, Duration patience) {
         return until(condition, patience, MIN_PERIOD_NANOS);
     }

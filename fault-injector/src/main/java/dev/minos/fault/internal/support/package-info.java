@@ -1,4 +1,7 @@
-/** Small helpers that the faults share. Not API. */
+/**
+ * Independent helpers that the faults share, such as {@link Waiting}, {@link Durations} and {@link InParallel}. Not
+ * API.
+ */
 @NullMarked
 package dev.minos.fault.internal.support;
 

@@ -28,13 +28,13 @@ public interface Firewall {
     /** Prints how many packets and how many bytes of the peer have been let through. */
     String passed(int peer);
 
-    /** The same of probes alone: datagrams to the discard port. */
+    /** Returns the command that counts the peer's probes that were let through: its datagrams to the discard port. */
     String probed(int peer);
 
-    /** The same of connections to the discard port that were reset as a fault. */
+    /** Returns the command that counts the peer's connections to the discard port that a fault has reset. */
     String reset(int peer);
 
-    /** The same of datagrams that came after one that had been sent later. */
+    /** Returns the command that counts the peer's datagrams that arrived after one that was sent later. */
     String late(int peer);
 
     /** What would have to be there so that the trouble can be brought about, or be seen; null when nothing is missing. */

@@ -1,4 +1,7 @@
-/** Firewall rules, traffic shaping and probes on remote hosts. Not API. */
+/**
+ * Firewall rules, traffic shaping and probes on remote hosts. Start at {@code Firewall} and {@code HostProbes}. Not
+ * API.
+ */
 @NullMarked
 package dev.minos.fault.ssh.internal;
 

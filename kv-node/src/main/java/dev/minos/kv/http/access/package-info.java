@@ -1,5 +1,6 @@
 /**
- * What handlers share: authorization, reading bodies, and the paths of reads and writes to the Raft groups. Not API.
+ * The code that the HTTP handlers share: authorization, reading bodies, and the paths of reads and writes to the Raft
+ * groups. Start at {@code Reads} and {@code Writes}. Not API.
  *
  * <p><b>A write is authorized by the keys of its log command</b> ({@code Guard}), so every route gets the same check.
  * Revoking a lease deletes keys that the command does not name. The leader therefore checks those keys in its own

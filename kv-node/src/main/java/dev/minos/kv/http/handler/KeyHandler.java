@@ -28,7 +28,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads and writes of keys. Called on worker threads, which may block for a moment; answers come from any thread. */
+/**
+ * Handles reads and writes of keys. It is called on worker threads, which may block briefly; any thread may send the
+ * response.
+ */
 final class KeyHandler {
     private final RaftNode raft;
     private final Writes writes;
@@ -79,7 +82,7 @@ final class KeyHandler {
         write(exchange, List.of(Change.delete(key(target))), Conditions.of(exchange, target), Session.NO_LIFETIMES);
     }
 
-    /** Several keys at once, all or nothing. */
+    /** Writes several keys atomically. */
     void post(HttpServerExchange exchange, byte[] body) {
         Conditions.refuse(exchange, "a batch takes no conditions");
         List<Change> changes = new ArrayList<>();
@@ -128,7 +131,7 @@ final class KeyHandler {
 
     private void refused(HttpServerExchange exchange, KvGroup group, byte[] key, Result.Refused refused) {
         if (refused.repeated()) {
-            // What the key holds now says nothing about why this was refused then.
+            // The key's current value does not explain why the first attempt was refused.
             Replies.sendError(
                     exchange, 412, "condition_failed", "the condition did not hold on the first attempt", true);
             return;

@@ -41,8 +41,9 @@ import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
 import org.apache.ratis.protocol.exceptions.SetConfigurationException;
 
 /**
- * Members come, go, and take the lead. A member is one of every group, and the groups change one by one, each by its
- * leader: whoever is asked sees to all of them, and to ask again completes what was left undone. Called on worker threads.
+ * Handles {@code /join}, {@code /remove} and {@code /transfer}, on worker threads. A member belongs to every group, and
+ * each group is changed separately by its leader. The node that receives the request applies it to all groups, and
+ * repeating the request completes a partial change.
  */
 record MembershipHandler(
         RaftNode raft, Replies replies, LeaderClient leaders, PeerHttp peers, IdentityHandler identity) {
@@ -50,9 +51,10 @@ record MembershipHandler(
     private static final long PAUSE_MILLIS = 200;
 
     /**
-     * What is to be changed: here where this node leads, or by the same request to who does.
+     * A requested change. It is applied locally to the groups that this node leads, and forwarded to the leaders of the
+     * others.
      *
-     * @param relayed is shown the body of another leader's success
+     * @param relayed receives the body of another leader's successful response
      * @param extra the fields of the response beside the members
      */
     private record Change(
@@ -67,8 +69,8 @@ record MembershipHandler(
     }
 
     /**
-     * {@code {"id","raft","http","role"}}; raftdb's {@code "addr"} is understood as {@code "raft"}. A node that has more than
-     * one group says how many in {@code "groups"}.
+     * Adds the node in a body with {@code {"id","raft","http","role"}}; raftdb's {@code "addr"} is accepted for
+     * {@code "raft"}. A node with several groups gives their number in {@code "groups"}.
      */
     void join(HttpServerExchange exchange, Target target, byte[] body) {
         Map<String, String> fields = ServerJson.fields(body, List.of("id", "raft", "addr", "http", "role", "groups"));
@@ -96,7 +98,7 @@ record MembershipHandler(
     }
 
     /**
-     * Refuses a node whose log is another cluster's, or that cannot show otherwise. Only a format 1 build has to be
+     * Refuses a node whose log may be another cluster's, and returns whether it did. Only a format 1 build has to be
      * asked over HTTP; any other is checked on its Raft port.
      */
     private boolean refusedOverHttp(HttpServerExchange exchange, Peer peer) {
@@ -108,7 +110,7 @@ record MembershipHandler(
         try {
             answer = peers.identity(address).join();
         } catch (CompletionException notReached) {
-            // A node behind a proxy may be out of reach at its clients' address, but has introduced itself.
+            // A node behind a proxy may be unreachable at its client address, but has introduced itself.
             if (identity.knows(peer.id())) {
                 return false;
             }
@@ -205,7 +207,10 @@ record MembershipHandler(
                 });
     }
 
-    /** Leaders change, not least by what is done here: whoever does not lead any more is asked no further. */
+    /**
+     * Sends the change to the group's current leader, and retries until the deadline. The leader is looked up for each
+     * attempt, because the change itself may replace it.
+     */
     private CompletableFuture<Void> changeWhoeverLeads(KvGroup group, Change change, long deadline) {
         CompletableFuture<Void> attempt = group.leads()
                 ? change.here().apply(group.membership())
@@ -247,7 +252,7 @@ record MembershipHandler(
         }
     }
 
-    /** The leader of a group said no; what it said is passed on. */
+    /** A refusal by the leader of a group, whose response is passed on to the client. */
     private static final class GroupRefusedException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -266,7 +271,7 @@ record MembershipHandler(
                 && rejected.reason() == ChangeRejectedException.Reason.JOIN_FAILED;
     }
 
-    /** One change at a time; the second exception says that another one came first. */
+    /** Returns whether another change was in the way. A {@code SetConfigurationException} means that one came first. */
     private static boolean isBusy(Throwable failure) {
         return (failure instanceof ChangeRejectedException && !isFailedJoin(failure))
                 || failure instanceof ReconfigurationInProgressException
@@ -282,9 +287,11 @@ record MembershipHandler(
     }
 
     /**
-     * Nothing has changed for certain only if every group says so.
+     * Responds to a change that failed in at least one group. The failure is definite only if it is definite in every
+     * group.
      *
-     * @param all what became of each group; the failure is that of one of them
+     * @param all the outcome of each group
+     * @param failure the failure of one of them
      */
     private void failedInSome(
             HttpServerExchange exchange, List<KvGroup> groups, CompletableFuture<?>[] all, Throwable failure) {
@@ -313,7 +320,7 @@ record MembershipHandler(
 
     private void failed(HttpServerExchange exchange, KvGroup group, Throwable failure) {
         if (!isDefinite(failure)) {
-            // Whether the group has changed is to be looked up in /status before it is tried again.
+            // The outcome is indeterminate, so the client should read /status before it retries.
             String message = Failure.ofWrite(failure, true).message();
             Replies.sendError(exchange, 504, "unknown_outcome", message, false);
         } else if (failure instanceof NotLeadingException) {

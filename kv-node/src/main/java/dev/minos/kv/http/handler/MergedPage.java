@@ -50,7 +50,10 @@ record MergedPage(List<Page.Item> items, boolean more, List<Long> indexes) {
         return new MergedPage(items, more, pages.stream().map(Page::index).toList());
     }
 
-    /** The same with one more group. Merging as the pages are read keeps one group's page in memory, not all. */
+    /**
+     * Returns this page merged with that of one more group. Merging as the pages are read keeps one group's page in
+     * memory, not all.
+     */
     MergedPage and(Page page, int limit, long maxBytes) {
         MergedPage both = of(List.of(new Page(items, more, 0), page), limit, maxBytes);
         List<Long> all = new ArrayList<>(indexes);

@@ -1,4 +1,4 @@
-/** Parses and validates requests. Not API. */
+/** Parses and validates requests. Start at {@code Target} and {@code Route}. Not API. */
 @NullMarked
 package dev.minos.kv.http.request;
 

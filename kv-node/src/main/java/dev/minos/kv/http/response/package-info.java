@@ -1,4 +1,4 @@
-/** Encodes and sends responses. Not API. */
+/** Encodes and sends responses. Start at {@code Replies}. Not API. */
 @NullMarked
 package dev.minos.kv.http.response;
 

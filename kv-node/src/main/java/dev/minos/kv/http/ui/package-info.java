@@ -1,4 +1,7 @@
-/** What a node does for browsers: {@link Origins} decides which pages may use the API, {@link UiHandler} serves its own. */
+/**
+ * The node's support for browsers. Start at {@link UiHandler}, which serves the node's own page; {@link Origins}
+ * decides which pages may use the API.
+ */
 @NullMarked
 package dev.minos.kv.http.ui;
 

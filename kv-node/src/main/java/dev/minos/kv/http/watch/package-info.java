@@ -1,5 +1,5 @@
 /**
- * Watches as server-sent events. Not API.
+ * Serves watches as server-sent events. Start at {@code WatchHandler}. Not API.
  *
  * <p><b>One scan serves all watches</b> ({@code Dispatcher}). It queues for each watch the ranges of the history that
  * hold its changes, so lag creates no further work. Watches that are behind share a second scan and a thread. An idle

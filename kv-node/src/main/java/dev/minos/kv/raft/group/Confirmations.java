@@ -53,7 +53,7 @@ public final class Confirmations {
         return rounds.join();
     }
 
-    /** The same for a read on a follower, which is also notified that the index is committed. */
+    /** Returns the read index for a read on a follower, and notifies that follower that the index is committed. */
     public CompletableFuture<Long> confirmFor(String follower) {
         return confirm().thenApply(confirmed -> {
             index.announceCommit(follower, confirmed);

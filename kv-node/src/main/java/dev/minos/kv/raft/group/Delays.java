@@ -41,7 +41,10 @@ public final class Delays {
     /** A bit for each of the last eight samples: whether it came late. */
     private int late;
 
-    /** The same for the last sixteen and a far smaller lateness, which all members have on a busy machine. */
+    /**
+     * A bit for each of the last sixteen samples: whether it came slightly late, as they do for all members on a busy
+     * machine.
+     */
     private int slightlyLate;
 
     private long restsUntil;

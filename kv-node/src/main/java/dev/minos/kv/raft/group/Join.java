@@ -35,8 +35,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds one node to one group, on the leader. It asks the node who it is at both of its addresses, replicates to it as a learner, and
- * aborts when it does not {@linkplain CatchUp catch up} or is cancelled. It runs on its own thread; any thread may look at it or cancel it.
+ * Adds one node to one group, on the leader. It verifies the node's identity at both of its addresses, replicates to it
+ * as a learner, and aborts if the node does not {@linkplain CatchUp catch up} or the join is cancelled. It runs on its
+ * own thread; any thread may read its status or cancel it.
  */
 public final class Join {
     private static final Logger log = LoggerFactory.getLogger(Join.class);
@@ -67,10 +68,11 @@ public final class Join {
             PeerConnections connections,
             @Nullable Tls tls) {
         /**
-         * Followers need their leader's HTTP for reads and forwarded writes, so a wrong address would stop them all.
+         * Verifies that the node with this id responds at its HTTP address. Followers need their leader's HTTP port for
+         * reads and forwarded writes, so a wrong address would stop them all.
          *
          * @throws IOException if no node responds there
-         * @throws InvalidChangeException if another node does
+         * @throws InvalidChangeException if another node responds
          */
         public void verifyHttp(String id, InetSocketAddress advertised, HttpProbe probe) throws IOException {
             String address = addresses.innerHttp(id, advertised);
@@ -93,10 +95,10 @@ public final class Join {
     }
 
     /**
-     * What the node is to become.
+     * The role that the node is to get.
      *
      * @param isInLog whether the leader's configuration has the node in that role
-     * @param longestLag how far it may stay behind the commits, and yet be added
+     * @param longestLag how far the node may lag behind the commits, and still be added
      */
     public record Goal(Change change, BooleanSupplier isInLog, Duration longestLag) {}
 
@@ -106,7 +108,7 @@ public final class Join {
 
     /** Asks Ratis to add the node. */
     public interface Change {
-        /** @param disk null if the node runs a build that does not tell */
+        /** @param disk the node's disk; null if its build does not report one */
         CompletableFuture<Void> add(Peer peer, @Nullable String disk);
     }
 
@@ -123,7 +125,7 @@ public final class Join {
         return peer;
     }
 
-    /** Whether this join does all that another request asks for. */
+    /** Returns whether this join does everything that another request asks for. */
     public boolean serves(Peer asked) {
         return peer.id().equals(asked.id())
                 && peer.raft().equals(asked.raft())
@@ -135,12 +137,12 @@ public final class Join {
         return peer.part() == Peer.Part.LISTENER;
     }
 
-    /** Completes when the join has ended, however long that takes. */
+    /** Returns a future that completes when the join has ended. It has no timeout. */
     public CompletableFuture<Void> result() {
         return result;
     }
 
-    /** Has no effect once the node has caught up. */
+    /** Cancels the join, unless the node has already caught up. */
     public void cancel() {
         cancelled = true;
     }
@@ -207,7 +209,7 @@ public final class Join {
         }
     }
 
-    /** Repeats a question for a while, since the node may still be starting. */
+    /** Retries a request to the node until a timeout, since the node may still be starting. */
     private <T> T contact(Question<T> question) throws InterruptedException {
         long sinceNanos = System.nanoTime();
         while (true) {
@@ -233,7 +235,10 @@ public final class Join {
         }
     }
 
-    /** The node with its HTTP address, if it may be added. The channel's own check applies as well. */
+    /**
+     * Returns the node with its HTTP address, or throws if it may not be added. The Raft channel checks the cluster's
+     * identity as well.
+     */
     private Peer admitted(NodeDescription node) {
         if (!node.id().equals(peer.id())) {
             throw new InvalidChangeException(
@@ -307,7 +312,10 @@ public final class Join {
         }
     }
 
-    /** Ratis reports this timeout only before it has appended the new configuration. */
+    /**
+     * Turns Ratis' reconfiguration timeout into a definite failure. Ratis reports it only before it has appended the
+     * new configuration.
+     */
     private Throwable explained(Throwable failure) {
         if (!(failure instanceof ReconfigurationTimeoutException)) {
             return failure;

@@ -9,18 +9,19 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clock by which a group sets and ends deadlines. It never gains on the monotonic clock while a deadline depends on it.
- * Any thread.
+ * The clock by which a group sets and ends deadlines. It never runs faster than the monotonic clock while a deadline
+ * depends on it. Thread-safe.
  *
- * <p>Each log entry carries its leader's reading. A replica that applies the entry continues from that reading with its own
- * monotonic clock. The entry is at least that old, so a later leader is never ahead of the one that set a deadline, whatever
- * their wall clocks say. The price is that time which no node has measured, as while all are down, does not count.
+ * <p>Each log entry carries its leader's reading. A replica that applies the entry continues from that reading with its
+ * own monotonic clock. The entry is at least that old, so a later leader is never ahead of the one that set a deadline,
+ * whatever their wall clocks say. The price is that time which no node has measured, as while all are down, does not
+ * count.
  *
- * <p>Builds up to 0.7.0 use the wall clock instead, and their entries carry no time. To stay close to them, this clock takes
- * the wall clock's time after such an entry, and when it inherits no deadline.
+ * <p>Builds up to 0.7.0 use the wall clock instead, and their entries carry no time. To stay close to them, this clock
+ * takes the wall clock's time after such an entry, and when it inherits no deadline.
  */
 public final class LogClock {
-    /** Below this, clients see the same deadline across elections. */
+    /** A smaller drift from the wall clock is ignored, so that clients see the same deadline across elections. */
     private static final long WALL_TOLERANCE_MILLIS = 1000;
 
     private final InstantSource wall;
@@ -52,13 +53,16 @@ public final class LogClock {
         baseNanos = nanoTime.getAsLong();
     }
 
-    /** Whether a reading since this moment may belong to an earlier leader's clock. It must not enter the log then. */
+    /**
+     * Returns whether a reading taken since this moment may belong to an earlier leader's clock. Such a reading must
+     * not enter the log.
+     */
     public boolean hasFollowedSince(long nanos) {
         return followedNanos - nanos > 0;
     }
 
     public synchronized long millis() {
-        // Decided here and not for each entry, because the answer costs a look at the store.
+        // Check for deadlines here and not for each entry, because the check reads the store.
         if (isInherited && !hasDeadlines.getAsBoolean()) {
             set(null);
         }
@@ -66,7 +70,7 @@ public final class LogClock {
         return base.millis() + TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - baseNanos);
     }
 
-    /** For a leader: the time, with the distance to its own wall clock. */
+    /** Returns the time for a leader's next entry, with its offset from the wall clock. */
     public synchronized LogTime now() {
         long millis = millis();
         long ahead = wall.millis() - millis;
@@ -76,7 +80,7 @@ public final class LogClock {
         return new LogTime(millis, base.wallAheadMillis());
     }
 
-    /** A deadline by the leader's wall clock. It does not block. */
+    /** Converts a deadline to the leader's wall clock. It does not block. */
     public Instant onWallClock(long deadlineMillis) {
         return base.onWallClock(deadlineMillis);
     }

@@ -1,5 +1,6 @@
 /**
- * The state machine of one Raft group, and the path of a write into its log. Not API.
+ * The state machine of one Raft group, and the path of a write into its log. Start at {@code KvStateMachine} and
+ * {@code WriteBatcher}; {@code Join} adds a node to the group. Not API.
  *
  * <p><b>Writes share log entries (group commit).</b> An entry costs the cluster 1.5 to 3.5 ms of CPU time (measured on
  * 0.4.0), whatever it holds. Writes that arrive while an entry is in flight therefore wait briefly and share the next

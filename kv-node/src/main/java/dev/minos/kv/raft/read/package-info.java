@@ -1,5 +1,5 @@
 /**
- * Confirms the leadership for a read. Not API.
+ * Confirms the leadership for a read. Start at {@code ReadIndex}. Not API.
  *
  * <p><b>{@code consistent} is our own ReadIndex.</b> Ratis' linearizable reads can be stale
  * (docs/findings/ratis-stale-linearizable-reads.md). Our leader confirms a read only with replies to heartbeats that it

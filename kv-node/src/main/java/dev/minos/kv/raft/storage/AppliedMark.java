@@ -93,7 +93,10 @@ public final class AppliedMark {
         return atStart;
     }
 
-    /** The same if its term was noted, and otherwise the start of the log. An arbitrary term has bits of the checksum. */
+    /**
+     * Returns the position that the previous process had applied if it noted the term, and otherwise the start of the
+     * log. A term that was not noted has bits of the checksum.
+     */
     public Position certainAtStart() {
         return atStart.term() >>> INDEX_BITS == 0 ? atStart : Position.START;
     }

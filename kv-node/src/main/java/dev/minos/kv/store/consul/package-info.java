@@ -1,5 +1,6 @@
 /**
- * What Consul's API needs of the state machine, without any storage: attributes of keys, sessions and transactions.
+ * The state machine's logic for Consul's API, without any storage: attributes of keys, sessions and transactions. Start
+ * at {@code Request}.
  *
  * <p><b>Consul's API is an adapter over the same keys.</b> All its writes are one kind of log command, and a session is
  * a lease whose keys are its locks. A key stores Consul's extra fields only if it has flags or was written through that

@@ -116,7 +116,7 @@ public final class Leases {
         return due(nowMillis, most, id -> true);
     }
 
-    /** The same, of the leases whose id passes a filter. */
+    /** Returns the leases that are past their deadline and whose id passes a filter, the earliest first. */
     public List<LeaseState> due(long nowMillis, int most, LongPredicate filter) throws RocksDBException {
         List<LeaseState> due = new ArrayList<>();
         for (byte[] name : deadlines.due(

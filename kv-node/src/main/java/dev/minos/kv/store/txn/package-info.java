@@ -1,4 +1,4 @@
-/** Evaluates the transactions of {@code POST /txn}. Not API. */
+/** Evaluates the transactions of {@code POST /txn}. Start at {@code Evaluation}. Not API. */
 @NullMarked
 package dev.minos.kv.store.txn;
 

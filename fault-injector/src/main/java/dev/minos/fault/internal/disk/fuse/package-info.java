@@ -1,4 +1,7 @@
-/** The FUSE file system behind a disk that can lose power. Not API. */
+/**
+ * The FUSE file system behind a disk that can lose power. Start at {@code Session}, which reads the kernel's requests,
+ * and {@code Operations}, which executes them. Not API.
+ */
 @NullMarked
 package dev.minos.fault.internal.disk.fuse;
 

@@ -1,4 +1,4 @@
-/** Carries and disturbs packets between network namespaces. Not API. */
+/** Carries packets between network namespaces, and applies link faults to them. Start at {@code Fabric}. Not API. */
 @NullMarked
 package dev.minos.fault.internal.namespace.packet;
 

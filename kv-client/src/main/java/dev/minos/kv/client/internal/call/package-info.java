@@ -1,4 +1,7 @@
-/** What one request needs: settings, endpoints, idempotency keys and JSON. Not API. */
+/**
+ * The parts that the client's calls share: settings, endpoints, connections, idempotency keys and JSON. Start at
+ * {@code Endpoints} and {@code Connections}. Not API.
+ */
 @NullMarked
 package dev.minos.kv.client.internal.call;
 
