@@ -256,7 +256,7 @@ final class RedisClientTest {
         Connector connector = failingAt(failing, response);
         String message = assertThrows(DescriptionMismatchException.class, () -> connector.requireFit(List.of("n1")))
                 .getMessage();
-        assertTrue(message.contains(". " + advice), message);
+        assertTrue(String.valueOf(message).contains(". " + advice), message);
     }
 
     @ParameterizedTest
