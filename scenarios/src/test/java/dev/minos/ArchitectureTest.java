@@ -174,16 +174,29 @@ final class ArchitectureTest {
         rule.check(CLASSES);
     }
 
-    /** The two classes that start runs pass the answer on. */
+    @Test
+    void theStagesOfARunDependOnlyOnEarlierOnes() {
+        List<String> stages = Stream.of("describe", "record", "judge", "explain", "execute", "shrink")
+                .map(stage -> "dev.minos.scenario.internal." + stage + "..")
+                .toList();
+        for (int i = 1; i < stages.size(); i++) {
+            noneOf(stages.get(i - 1))
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(stages.subList(i, stages.size()).toArray(String[]::new))
+                    .check(CLASSES);
+        }
+    }
+
+    /** The classes that start runs only pass the answer on. */
     @Test
     void onlyTheRunPolicyAsksWhatKindOfRunItIs() {
         noClasses()
                 .that()
-                .resideInAnyPackage(Stream.of("rule", "verdict", "finals", "run", "client", "result")
+                .resideInAnyPackage(Stream.of("judge..", "explain", "execute", "execute.finals", "execute.client")
                         .map(name -> "dev.minos.scenario.internal." + name)
                         .toArray(String[]::new))
                 .and()
-                .haveNameNotMatching(".*\\.(RunPolicy|ScenarioRun|SuiteRun)")
+                .haveNameNotMatching(".*\\.(RunFacts|ScenarioRun|SuiteRun)")
                 .should()
                 .callMethodWhere(DescribedPredicate.describe(
                         "tells the kind of run",

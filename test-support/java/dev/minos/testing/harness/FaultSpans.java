@@ -2,8 +2,8 @@ package dev.minos.testing.harness;
 
 import dev.minos.fault.FaultLog.Phase;
 import dev.minos.fault.Link;
-import dev.minos.scenario.internal.timeline.FaultSpan;
-import dev.minos.scenario.internal.timeline.Interval;
+import dev.minos.scenario.internal.record.timeline.FaultSpan;
+import dev.minos.scenario.internal.record.timeline.Interval;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package dev.minos.scenario;
 
 import dev.minos.checker.Anomaly;
 import dev.minos.checker.online.OnlineVerdict;
-import dev.minos.scenario.internal.result.Judge;
-import dev.minos.scenario.internal.verdict.BoundCheck;
+import dev.minos.scenario.internal.judge.mode.BoundCheck;
+import dev.minos.scenario.internal.judge.mode.Judge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.minos.scenario;
 
-import dev.minos.scenario.internal.result.Availability;
-import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.judge.service.Availability;
+import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.minos.scenario;
 
-import dev.minos.scenario.internal.file.ScenarioReader;
-import dev.minos.scenario.internal.file.WorkloadReader;
+import dev.minos.scenario.internal.describe.file.ScenarioReader;
+import dev.minos.scenario.internal.describe.file.WorkloadReader;
 import dev.minos.system.ReadMode;
 import dev.minos.system.internal.spi.NodeOptionCheck;
 import dev.minos.yaml.YamlMap;

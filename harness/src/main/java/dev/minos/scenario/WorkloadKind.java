@@ -7,7 +7,7 @@ import static java.util.stream.Collectors.toUnmodifiableSet;
 import dev.minos.checker.CheckResult;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
-import dev.minos.scenario.internal.verdict.Vacuity;
+import dev.minos.scenario.internal.judge.mode.Vacuity;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.internal.spi.Range;

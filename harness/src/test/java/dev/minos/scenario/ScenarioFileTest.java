@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Plan;
 import dev.minos.fault.Schedules;
-import dev.minos.scenario.internal.file.ScenarioReader;
-import dev.minos.scenario.internal.file.ScenarioYaml;
+import dev.minos.scenario.internal.describe.file.ScenarioReader;
+import dev.minos.scenario.internal.describe.file.ScenarioYaml;
 import dev.minos.system.ReadMode;
 import dev.minos.yaml.FileMistakeException;
 import dev.minos.yaml.YamlMap;

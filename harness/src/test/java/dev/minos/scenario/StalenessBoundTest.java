@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.History;
-import dev.minos.scenario.internal.result.Judge;
-import dev.minos.scenario.internal.result.RunRecord;
-import dev.minos.scenario.internal.result.RunVerdict;
-import dev.minos.scenario.internal.result.Verdicts;
+import dev.minos.scenario.internal.judge.mode.Judge;
+import dev.minos.scenario.internal.judge.verdict.RunVerdict;
+import dev.minos.scenario.internal.judge.verdict.Verdicts;
+import dev.minos.scenario.internal.record.RunRecord;
 import dev.minos.system.ReadMode;
 import dev.minos.yaml.FileMistakeException;
 import java.time.Duration;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.report.internal.overview.Change;
 import dev.minos.report.internal.overview.Change.Kind;
-import dev.minos.scenario.internal.result.RecordedRun;
-import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.judge.stored.RecordedRun;
+import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import dev.minos.scenario.internal.shrink.Rate;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import dev.minos.checker.measure.Consistency;
 import dev.minos.history.History;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.section.MeasuresSection;
-import dev.minos.scenario.internal.output.MeasuresJson;
+import dev.minos.scenario.internal.judge.stored.MeasuresJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.minos.cli;
 import dev.minos.checker.Linearizability;
 import dev.minos.cli.check.SampleHistories;
 import dev.minos.kv.client.KvClient;
-import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -53,7 +53,7 @@ final class Rehearsal {
         }
         loadRest(Linearizability.class, "dev/minos/");
         loadRest(KvClient.class, "dev/minos/");
-        loadRest(RunVerdict.class, "dev/minos/scenario/internal/result/");
+        loadRest(RunVerdict.class, "dev/minos/scenario/internal/(record/|judge/(mode|verdict|stored)/|explain/)");
         loadRest(Main.class, "dev/minos/cli/(check|support|kv)/");
         Main.main(new String[] {"--version"});
     }

@@ -4,7 +4,7 @@ import dev.minos.fault.Need;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Mechanism;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.file.Suite;
+import dev.minos.scenario.internal.describe.file.Suite;
 import dev.minos.system.SystemFactory;
 import java.util.ArrayList;
 import java.util.EnumMap;

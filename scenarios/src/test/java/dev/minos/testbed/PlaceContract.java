@@ -17,7 +17,7 @@ import dev.minos.fault.internal.language.Mechanism;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Step;
-import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.describe.file.ScenarioBuilder;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;

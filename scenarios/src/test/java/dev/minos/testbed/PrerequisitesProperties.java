@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.minos.fault.Need;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.internal.file.Suite;
+import dev.minos.scenario.internal.describe.file.Suite;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.SystemFactory;
 import dev.minos.system.SystemUnderTest;

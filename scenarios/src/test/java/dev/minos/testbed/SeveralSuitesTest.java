@@ -3,7 +3,7 @@ package dev.minos.testbed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.minos.scenario.internal.file.Suite;
+import dev.minos.scenario.internal.describe.file.Suite;
 import dev.minos.testbed.builtin.Catalogue;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package dev.minos.search;
 
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.RunResult;
-import dev.minos.scenario.internal.run.WarmCluster;
-import dev.minos.scenario.internal.timeline.RunEvents;
-import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.scenario.internal.execute.WarmCluster;
+import dev.minos.scenario.internal.record.Note.Effect;
+import dev.minos.scenario.internal.record.timeline.RunEvents;
 import dev.minos.search.finding.Entry;
 import dev.minos.search.finding.EpisodeResult;
 import dev.minos.search.finding.Findings;

@@ -8,7 +8,7 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
-import dev.minos.scenario.internal.result.Availability;
+import dev.minos.scenario.internal.judge.service.Availability;
 import dev.minos.search.finding.SearchRecord;
 import dev.minos.search.generate.DrawContext;
 import dev.minos.search.generate.FaultTemplate;

@@ -1,6 +1,6 @@
 package dev.minos.search;
 
-import dev.minos.scenario.internal.reuse.MachineUse;
+import dev.minos.scenario.internal.execute.reuse.MachineUse;
 
 /**
  * Decides how many jobs may run, from the processor time and the memory that a job was measured to use. A job

@@ -1,7 +1,7 @@
 package dev.minos.search;
 
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.file.ScenarioYaml;
+import dev.minos.scenario.internal.describe.file.ScenarioYaml;
 import dev.minos.search.finding.SearchRecord;
 import dev.minos.search.generate.DrawContext;
 import dev.minos.search.generate.Strategy;

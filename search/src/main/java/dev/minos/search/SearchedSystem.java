@@ -4,7 +4,7 @@ import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
 import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.reuse.Systems;
+import dev.minos.scenario.internal.execute.reuse.Systems;
 import dev.minos.system.Capability;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.StoreTraits;

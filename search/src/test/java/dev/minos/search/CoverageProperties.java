@@ -10,7 +10,7 @@ import dev.minos.fault.PowerFault;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.run.WarmCluster;
+import dev.minos.scenario.internal.execute.WarmCluster;
 import dev.minos.search.finding.Coverage;
 import dev.minos.search.finding.SearchRecord;
 import dev.minos.search.generate.FaultFamily;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.record.timeline.RunEvents;
 import dev.minos.scenario.internal.shrink.CrashRecord;
-import dev.minos.scenario.internal.timeline.RunEvents;
 import dev.minos.search.generate.Choices;
 import dev.minos.search.generate.DrawContext;
 import dev.minos.search.generate.Strategy;

@@ -10,7 +10,7 @@ import dev.minos.fault.internal.support.Waiting;
 import dev.minos.history.History;
 import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.record.RunDirectory;
-import dev.minos.scenario.internal.status.FailureSource;
+import dev.minos.scenario.internal.record.log.FailureSource;
 import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
 import dev.minos.system.NodeStatus;

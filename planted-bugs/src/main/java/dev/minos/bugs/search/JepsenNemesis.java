@@ -2,8 +2,8 @@ package dev.minos.bugs.search;
 
 import dev.minos.fault.Plan;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.file.ScenarioBuilder;
-import dev.minos.scenario.internal.record.Timing;
+import dev.minos.scenario.internal.describe.Timing;
+import dev.minos.scenario.internal.describe.file.ScenarioBuilder;
 import dev.minos.search.generate.ClusterSettings;
 import dev.minos.search.generate.Generator;
 import dev.minos.search.generate.Repertoire;

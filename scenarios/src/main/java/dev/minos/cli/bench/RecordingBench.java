@@ -2,7 +2,7 @@ package dev.minos.cli.bench;
 
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Workload;
-import dev.minos.scenario.internal.run.RecordedLoad;
+import dev.minos.scenario.internal.execute.RecordedLoad;
 import dev.minos.testbed.minos.MinosSystem;
 import java.io.IOException;
 import java.io.PrintWriter;

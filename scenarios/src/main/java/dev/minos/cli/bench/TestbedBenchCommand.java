@@ -6,7 +6,7 @@ import dev.minos.cli.support.ExitCode;
 import dev.minos.cli.support.OptionValues;
 import dev.minos.cli.support.Subcommand;
 import dev.minos.cli.support.UsageException;
-import dev.minos.scenario.internal.run.RecordedLoad;
+import dev.minos.scenario.internal.execute.RecordedLoad;
 import dev.minos.testbed.minos.Build;
 import dev.minos.testbed.minos.NodeCommandLine;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.minos.cli.check;
 
 import dev.minos.cli.support.ExitCode;
 import dev.minos.history.HistoryFormatException;
-import dev.minos.scenario.internal.result.AnomalyText;
+import dev.minos.scenario.internal.judge.mode.AnomalyText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.minos.cli.check;
 
 import dev.minos.history.Histories;
-import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -9,7 +9,7 @@ import dev.minos.checker.measure.VersionBounds;
 import dev.minos.checker.measure.internal.key.Evidence;
 import dev.minos.checker.measure.internal.metric.Losses;
 import dev.minos.checker.measure.internal.metric.Sessions;
-import dev.minos.scenario.internal.result.AnomalyText;
+import dev.minos.scenario.internal.judge.mode.AnomalyText;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.stream.Stream;

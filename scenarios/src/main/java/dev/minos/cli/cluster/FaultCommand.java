@@ -3,7 +3,7 @@ package dev.minos.cli.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.cli.support.ExitCode;
 import dev.minos.cli.support.UsageException;
-import dev.minos.scenario.internal.file.FaultLineCheck;
+import dev.minos.scenario.internal.describe.file.FaultLineCheck;
 import dev.minos.testbed.local.Control;
 import dev.minos.testbed.local.StateFile;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.minos.cli.list;
 
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.file.Suite;
+import dev.minos.scenario.internal.describe.file.Suite;
 import dev.minos.testbed.builtin.Catalogue;
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.minos.cli.list;
 
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.scenario.internal.workload.WorkloadKinds;
+import dev.minos.scenario.internal.describe.workload.WorkloadKinds;
 import dev.minos.system.Capability;
 import java.io.PrintWriter;
 import java.util.Collection;

@@ -8,7 +8,7 @@ import dev.minos.cli.support.UsageException;
 import dev.minos.drivers.maelstrom.NodeProgram;
 import dev.minos.drivers.maelstrom.NodeProgram.Trace;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.file.Suite;
+import dev.minos.scenario.internal.describe.file.Suite;
 import dev.minos.testbed.Links;
 import dev.minos.testbed.Place;
 import dev.minos.testbed.Places;

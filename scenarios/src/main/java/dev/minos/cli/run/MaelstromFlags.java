@@ -5,7 +5,7 @@ import dev.minos.cli.support.OptionValues;
 import dev.minos.cli.support.UsageException;
 import dev.minos.drivers.maelstrom.NodeProgram;
 import dev.minos.drivers.maelstrom.NodeProgram.Latency;
-import dev.minos.scenario.internal.result.Limits;
+import dev.minos.scenario.internal.judge.rule.Limits;
 import dev.minos.testbed.maelstrom.FaultKind;
 import dev.minos.testbed.maelstrom.MaelstromOptions;
 import dev.minos.testbed.maelstrom.Settings;

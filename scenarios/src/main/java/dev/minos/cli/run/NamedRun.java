@@ -1,8 +1,8 @@
 package dev.minos.cli.run;
 
 import dev.minos.cli.support.UsageException;
+import dev.minos.scenario.internal.judge.stored.RunInfo;
 import dev.minos.scenario.internal.record.RunDirectory;
-import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.testbed.Place;

@@ -3,8 +3,8 @@ package dev.minos.cli.run;
 import static dev.minos.checker.internal.text.Phrases.duration;
 
 import dev.minos.scenario.Window;
-import dev.minos.scenario.internal.result.Availability;
-import dev.minos.scenario.internal.result.SharedRecovery;
+import dev.minos.scenario.internal.explain.SharedRecovery;
+import dev.minos.scenario.internal.judge.service.Availability;
 import java.util.Comparator;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import dev.minos.cli.support.Subcommand;
 import dev.minos.cli.support.UsageException;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
-import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.shrink.Rate;
 import dev.minos.scenario.internal.shrink.Replay;
 import dev.minos.scenario.internal.shrink.ReplayLine;

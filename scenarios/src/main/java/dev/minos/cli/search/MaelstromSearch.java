@@ -3,7 +3,7 @@ package dev.minos.cli.search;
 import dev.minos.cli.run.MaelstromFlags;
 import dev.minos.cli.support.UsageException;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.describe.file.ScenarioBuilder;
 import dev.minos.search.generate.Choices;
 import dev.minos.search.generate.FaultFamily;
 import dev.minos.search.generate.WorkloadSource;

@@ -1,7 +1,7 @@
 package dev.minos.cli.support;
 
 import dev.minos.history.HistoryFormatException;
-import dev.minos.scenario.internal.record.Reason;
+import dev.minos.scenario.internal.describe.Reason;
 import dev.minos.system.internal.spi.SystemFileException;
 import dev.minos.testbed.UnusableException;
 import dev.minos.yaml.FileMistakeException;

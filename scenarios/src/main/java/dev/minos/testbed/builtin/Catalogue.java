@@ -3,7 +3,7 @@ package dev.minos.testbed.builtin;
 import dev.minos.fault.internal.support.Bundled;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.internal.file.Suite;
+import dev.minos.scenario.internal.describe.file.Suite;
 import dev.minos.system.ReadMode;
 import dev.minos.testbed.fit.Fitting;
 import dev.minos.yaml.YamlMap;

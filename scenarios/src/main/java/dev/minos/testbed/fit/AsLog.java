@@ -6,7 +6,7 @@ import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.describe.file.ScenarioBuilder;
 import dev.minos.system.internal.spi.Logs;
 import dev.minos.testbed.log.LogWorkload;
 import java.util.LinkedHashMap;

@@ -4,7 +4,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Targets;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.file.FaultLineCheck;
+import dev.minos.scenario.internal.describe.file.FaultLineCheck;
 import dev.minos.system.Capability;
 import java.util.function.Consumer;
 

@@ -4,7 +4,7 @@ import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
-import dev.minos.scenario.internal.claim.Claims;
+import dev.minos.scenario.internal.judge.mode.Claims;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;

@@ -5,7 +5,7 @@ import dev.minos.fault.Plan;
 import dev.minos.scenario.Condition;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
-import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.describe.file.ScenarioBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

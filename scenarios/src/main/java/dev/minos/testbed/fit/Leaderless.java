@@ -4,7 +4,7 @@ import dev.minos.fault.internal.language.Alias;
 import dev.minos.scenario.Condition;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
-import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.describe.file.ScenarioBuilder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;

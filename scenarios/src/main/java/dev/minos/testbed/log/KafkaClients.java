@@ -4,7 +4,7 @@ import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadRun;
-import dev.minos.scenario.internal.status.FailureSource;
+import dev.minos.scenario.internal.record.log.FailureSource;
 import dev.minos.system.internal.spi.Logs;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadRun;
-import dev.minos.scenario.internal.status.FailureSource;
+import dev.minos.scenario.internal.record.log.FailureSource;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.spi.Sends;
 import java.time.Duration;

@@ -14,7 +14,7 @@ import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.WorkloadProvider;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.WorkloadState;
-import dev.minos.scenario.internal.workload.WorkloadKinds;
+import dev.minos.scenario.internal.describe.workload.WorkloadKinds;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;

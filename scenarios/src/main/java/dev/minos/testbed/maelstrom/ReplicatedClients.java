@@ -7,7 +7,7 @@ import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadRun;
-import dev.minos.scenario.internal.status.FailureSource;
+import dev.minos.scenario.internal.record.log.FailureSource;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.system.internal.spi.Sends;

@@ -1,7 +1,7 @@
 package dev.minos.testbed.maelstrom;
 
 import dev.minos.checker.txn.IsolationLevel;
-import dev.minos.scenario.internal.result.Limits;
+import dev.minos.scenario.internal.judge.rule.Limits;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
 import java.math.BigDecimal;

@@ -10,7 +10,7 @@ import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.internal.file.Suite;
+import dev.minos.scenario.internal.describe.file.Suite;
 import dev.minos.system.internal.spi.Secrets;
 import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.minos.cli.run;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.scenario.internal.output.JUnitXml;
+import dev.minos.scenario.internal.explain.JUnitXml;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

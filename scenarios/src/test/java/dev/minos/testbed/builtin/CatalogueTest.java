@@ -9,7 +9,7 @@ import dev.minos.scenario.Condition;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.internal.file.ScenarioYaml;
+import dev.minos.scenario.internal.describe.file.ScenarioYaml;
 import dev.minos.testbed.minos.MinosOptions;
 import java.time.Duration;
 import java.util.List;

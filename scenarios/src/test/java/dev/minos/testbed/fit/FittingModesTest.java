@@ -11,7 +11,7 @@ import dev.minos.scenario.Expectation;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.internal.file.ScenarioYaml;
+import dev.minos.scenario.internal.describe.file.ScenarioYaml;
 import dev.minos.search.generate.Repertoire;
 import dev.minos.search.strategy.Nightly;
 import dev.minos.system.Capability;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.internal.file.ScenarioYaml;
-import dev.minos.scenario.internal.workload.WorkloadKinds;
+import dev.minos.scenario.internal.describe.file.ScenarioYaml;
+import dev.minos.scenario.internal.describe.workload.WorkloadKinds;
 import dev.minos.search.generate.Generator;
 import dev.minos.search.generate.Repertoire;
 import dev.minos.search.generate.StoreProfile;

@@ -3,7 +3,7 @@ package dev.minos.testbed.matrix;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.scenario.internal.workload.WorkloadKinds;
+import dev.minos.scenario.internal.describe.workload.WorkloadKinds;
 import dev.minos.system.Guarantee;
 import java.util.ArrayList;
 import java.util.List;

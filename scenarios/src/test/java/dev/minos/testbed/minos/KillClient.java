@@ -2,8 +2,8 @@ package dev.minos.testbed.minos;
 
 import dev.minos.history.Outcome;
 import dev.minos.history.Recorder;
-import dev.minos.scenario.internal.client.ClientLog;
-import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.execute.client.ClientLog;
+import dev.minos.scenario.internal.execute.client.RunState;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.internal.failure.CrashKey;
+import dev.minos.scenario.internal.judge.failure.CrashKey;
 import dev.minos.scenario.internal.record.MinosVersion;
 import dev.minos.scenario.internal.shrink.Rate;
 import dev.minos.search.generate.StoreProfile;

@@ -1,9 +1,9 @@
 package dev.minos.search.finding;
 
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.internal.failure.CrashKey;
-import dev.minos.scenario.internal.output.JUnitXml;
-import dev.minos.scenario.internal.result.ViolationText;
+import dev.minos.scenario.internal.explain.JUnitXml;
+import dev.minos.scenario.internal.explain.ViolationText;
+import dev.minos.scenario.internal.judge.failure.CrashKey;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package dev.minos.search.finding;
 
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
-import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.judge.stored.RecordedRun;
+import dev.minos.scenario.internal.record.timeline.RunEvents;
 import dev.minos.scenario.internal.shrink.CrashRecord;
-import dev.minos.scenario.internal.timeline.RunEvents;
 import dev.minos.search.replication.Disruptions;
 import dev.minos.search.strategy.PlannedEpisode;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.minos.search.finding;
 
-import dev.minos.scenario.internal.failure.CrashKey;
+import dev.minos.scenario.internal.judge.failure.CrashKey;
 import dev.minos.system.internal.spi.Secrets;
 import java.util.Collections;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.minos.search.finding;
 
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.failure.CrashKey;
-import dev.minos.scenario.internal.failure.CrashScan;
-import dev.minos.scenario.internal.file.ScenarioReader;
+import dev.minos.scenario.internal.describe.file.ScenarioReader;
+import dev.minos.scenario.internal.judge.failure.CrashKey;
+import dev.minos.scenario.internal.judge.failure.CrashScan;
 import dev.minos.scenario.internal.record.RunDirectory;
-import dev.minos.scenario.internal.status.LogScan;
+import dev.minos.scenario.internal.record.log.LogScan;
 import dev.minos.system.internal.spi.Secrets;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;

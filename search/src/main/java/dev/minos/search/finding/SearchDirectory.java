@@ -2,8 +2,8 @@ package dev.minos.search.finding;
 
 import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.describe.Reason;
 import dev.minos.scenario.internal.record.MaskedFiles;
-import dev.minos.scenario.internal.record.Reason;
 import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -5,7 +5,7 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.internal.result.ViolationText;
+import dev.minos.scenario.internal.explain.ViolationText;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.search.replication.Situation;
 import dev.minos.search.sweep.SweepRecord;

@@ -1,12 +1,12 @@
 package dev.minos.search.finding;
 
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.internal.judge.mode.AnomalyText;
+import dev.minos.scenario.internal.judge.mode.Judge;
 import dev.minos.scenario.internal.record.Clause;
+import dev.minos.scenario.internal.record.Note;
 import dev.minos.scenario.internal.record.RunDirectory;
-import dev.minos.scenario.internal.result.AnomalyText;
-import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.shrink.ReplayLine;
-import dev.minos.scenario.internal.verdict.Note;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

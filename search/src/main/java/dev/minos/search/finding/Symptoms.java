@@ -1,8 +1,8 @@
 package dev.minos.search.finding;
 
 import dev.minos.scenario.Cause;
-import dev.minos.scenario.internal.failure.FailureKind;
-import dev.minos.scenario.internal.failure.FailureKind.Category;
+import dev.minos.scenario.internal.judge.failure.FailureKind;
+import dev.minos.scenario.internal.judge.failure.FailureKind.Category;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

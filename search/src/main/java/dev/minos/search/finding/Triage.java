@@ -1,6 +1,6 @@
 package dev.minos.search.finding;
 
-import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.judge.failure.FailureKind;
 import java.util.List;
 import java.util.Optional;
 

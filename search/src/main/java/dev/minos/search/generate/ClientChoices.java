@@ -5,7 +5,7 @@ import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Workload;
-import dev.minos.scenario.internal.file.WorkloadReader;
+import dev.minos.scenario.internal.describe.file.WorkloadReader;
 import dev.minos.search.generate.SearchParameters.Decay;
 import dev.minos.system.internal.spi.Range;
 import java.util.ArrayList;

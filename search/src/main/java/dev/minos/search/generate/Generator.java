@@ -1,7 +1,7 @@
 package dev.minos.search.generate;
 
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.describe.file.ScenarioBuilder;
 import dev.minos.search.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.search.generate.SearchParameters.Decay;
 import dev.minos.search.generate.SearchParameters.Millis;

@@ -1,6 +1,6 @@
 package dev.minos.search.generate;
 
-import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.judge.failure.FailureKind;
 import java.util.Set;
 
 /**

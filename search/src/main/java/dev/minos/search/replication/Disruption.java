@@ -1,8 +1,8 @@
 package dev.minos.search.replication;
 
 import dev.minos.fault.internal.language.Impact;
-import dev.minos.scenario.internal.timeline.FaultSpan;
-import dev.minos.scenario.internal.timeline.Topology;
+import dev.minos.scenario.internal.record.timeline.FaultSpan;
+import dev.minos.scenario.internal.record.timeline.Topology;
 import java.util.List;
 
 /**

@@ -3,7 +3,7 @@ package dev.minos.search.replication;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Impact;
 import dev.minos.fault.internal.language.Trigger;
-import dev.minos.scenario.internal.timeline.RunEvents;
+import dev.minos.scenario.internal.record.timeline.RunEvents;
 import dev.minos.search.generate.ClusterSettings;
 import dev.minos.search.generate.DrawContext;
 import dev.minos.search.generate.Generator;

@@ -5,7 +5,7 @@ import dev.minos.fault.Plan;
 import dev.minos.fault.internal.language.Alias;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Trigger.Event;
-import dev.minos.scenario.internal.verdict.MajorityHealth;
+import dev.minos.scenario.internal.judge.service.MajorityHealth;
 import dev.minos.search.generate.Choices;
 import dev.minos.search.generate.DrawContext;
 import dev.minos.search.generate.FaultTemplate;

@@ -5,7 +5,7 @@ import dev.minos.fault.internal.language.Impact;
 import dev.minos.fault.internal.language.Mechanism;
 import dev.minos.fault.internal.language.Remains;
 import dev.minos.fault.internal.language.Risk;
-import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.record.timeline.FaultSpan;
 import org.jspecify.annotations.Nullable;
 
 /** What a store is doing when it takes a step, the easiest to bring about first. */

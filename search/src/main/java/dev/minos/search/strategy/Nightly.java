@@ -1,8 +1,8 @@
 package dev.minos.search.strategy;
 
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.file.ScenarioBuilder;
-import dev.minos.scenario.internal.file.Suite;
+import dev.minos.scenario.internal.describe.file.ScenarioBuilder;
+import dev.minos.scenario.internal.describe.file.Suite;
 import dev.minos.search.generate.FaultTemplate;
 import dev.minos.search.generate.Generator;
 import dev.minos.search.generate.Repertoire;

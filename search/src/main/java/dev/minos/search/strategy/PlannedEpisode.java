@@ -2,7 +2,7 @@ package dev.minos.search.strategy;
 
 import dev.minos.fault.Fault;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.verdict.MajorityHealth;
+import dev.minos.scenario.internal.judge.service.MajorityHealth;
 import dev.minos.search.generate.Generator;
 import dev.minos.search.generate.Handling;
 import dev.minos.search.generate.SearchParameters.Millis;

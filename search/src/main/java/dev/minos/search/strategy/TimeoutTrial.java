@@ -1,6 +1,6 @@
 package dev.minos.search.strategy;
 
-import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.judge.failure.FailureKind;
 import dev.minos.search.generate.ClusterSettings;
 import dev.minos.search.generate.DrawContext;
 import dev.minos.search.generate.Handling;

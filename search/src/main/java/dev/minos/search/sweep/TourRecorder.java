@@ -1,7 +1,7 @@
 package dev.minos.search.sweep;
 
+import dev.minos.scenario.internal.record.timeline.FaultSpan;
 import dev.minos.scenario.internal.shrink.CrashRecord;
-import dev.minos.scenario.internal.timeline.FaultSpan;
 import dev.minos.search.generate.ClusterSettings;
 import dev.minos.search.generate.DrawContext;
 import dev.minos.search.generate.StoreFacts;

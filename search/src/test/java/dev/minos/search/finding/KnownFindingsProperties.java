@@ -3,8 +3,8 @@ package dev.minos.search.finding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.fault.internal.support.Trees;
-import dev.minos.scenario.internal.failure.FailureKind;
-import dev.minos.scenario.internal.failure.FailureKind.Category;
+import dev.minos.scenario.internal.judge.failure.FailureKind;
+import dev.minos.scenario.internal.judge.failure.FailureKind.Category;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

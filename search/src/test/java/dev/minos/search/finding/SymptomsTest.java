@@ -3,8 +3,8 @@ package dev.minos.search.finding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.scenario.Cause;
-import dev.minos.scenario.internal.failure.FailureKind;
-import dev.minos.scenario.internal.failure.FailureKind.Category;
+import dev.minos.scenario.internal.judge.failure.FailureKind;
+import dev.minos.scenario.internal.judge.failure.FailureKind.Category;
 import dev.minos.search.strategy.TimeoutTrial;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.internal.file.ScenarioYaml;
+import dev.minos.scenario.internal.describe.file.ScenarioYaml;
 import dev.minos.search.BuiltIn;
 import dev.minos.search.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.search.replication.Walk;

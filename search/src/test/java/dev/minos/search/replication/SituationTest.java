@@ -3,8 +3,8 @@ package dev.minos.search.replication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.fault.FaultLog;
-import dev.minos.scenario.internal.timeline.FaultSpan;
-import dev.minos.scenario.internal.timeline.RunEvents;
+import dev.minos.scenario.internal.record.timeline.FaultSpan;
+import dev.minos.scenario.internal.record.timeline.RunEvents;
 import dev.minos.testing.harness.FaultSpans;
 import java.util.ArrayList;
 import java.util.HashSet;

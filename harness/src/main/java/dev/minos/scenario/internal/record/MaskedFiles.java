@@ -6,6 +6,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.minos.scenario.internal.describe.Reason;
 import dev.minos.system.internal.spi.Secrets;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;

@@ -2,7 +2,7 @@ package dev.minos.scenario.internal.shrink;
 
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.internal.file.ScenarioYaml;
+import dev.minos.scenario.internal.describe.file.ScenarioYaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.minos.scenario.internal.shrink;
 
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.Workload;
-import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.describe.file.ScenarioBuilder;
 import java.time.Duration;
 
 /**

@@ -2,9 +2,9 @@ package dev.minos.scenario.internal.shrink;
 
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.internal.failure.FailureKind;
-import dev.minos.scenario.internal.result.RecordedRun;
-import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.judge.failure.FailureKind;
+import dev.minos.scenario.internal.judge.stored.RecordedRun;
+import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package dev.minos.scenario.internal.shrink;
 
 import dev.minos.fault.ssh.SshConnection;
+import dev.minos.scenario.internal.judge.stored.RunInfo;
 import dev.minos.scenario.internal.record.RunDirectory;
-import dev.minos.scenario.internal.result.RunInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.minos.scenario.internal.shrink;
 
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.failure.FailureKind;
-import dev.minos.scenario.internal.result.RecordedRun;
-import dev.minos.scenario.internal.run.ScenarioRun;
+import dev.minos.scenario.internal.execute.ScenarioRun;
+import dev.minos.scenario.internal.judge.failure.FailureKind;
+import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

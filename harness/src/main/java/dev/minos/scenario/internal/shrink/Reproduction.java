@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.shrink;
 
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.file.ScenarioYaml;
+import dev.minos.scenario.internal.describe.file.ScenarioYaml;
 import dev.minos.scenario.internal.record.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.LinkFault;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.Workload;
-import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.describe.file.ScenarioBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

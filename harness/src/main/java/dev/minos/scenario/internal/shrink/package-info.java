@@ -1,6 +1,6 @@
 /**
  * Reproduces a failed run and shrinks its faults, for {@code minos shrink} and {@code minos search}. Start at
- * {@link Reproducer}. Not API.
+ * {@code Reproducer}.
  */
 @NullMarked
 package dev.minos.scenario.internal.shrink;

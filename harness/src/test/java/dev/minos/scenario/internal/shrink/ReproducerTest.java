@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.internal.run.Progress;
-import dev.minos.scenario.internal.run.ScenarioRun;
+import dev.minos.scenario.internal.execute.Progress;
+import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
 import dev.minos.testing.harness.MapStore;

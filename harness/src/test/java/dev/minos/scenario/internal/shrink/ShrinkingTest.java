@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Plan;
-import dev.minos.scenario.internal.failure.FailureKind;
-import dev.minos.scenario.internal.failure.StoreFailures;
+import dev.minos.scenario.internal.judge.failure.FailureKind;
+import dev.minos.scenario.internal.judge.failure.StoreFailures;
+import dev.minos.scenario.internal.judge.stored.EarlierReleases;
+import dev.minos.scenario.internal.record.Note.Effect;
 import dev.minos.scenario.internal.record.RunDirectory;
-import dev.minos.scenario.internal.result.EarlierReleases;
-import dev.minos.scenario.internal.verdict.Note.Effect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

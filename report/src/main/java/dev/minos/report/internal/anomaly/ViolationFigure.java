@@ -8,7 +8,7 @@ import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.StoredText;
-import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.record.timeline.FaultSpan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

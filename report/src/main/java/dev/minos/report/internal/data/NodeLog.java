@@ -3,7 +3,7 @@ package dev.minos.report.internal.data;
 import dev.minos.history.Operation;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.scenario.internal.record.RunFiles;
-import dev.minos.scenario.internal.timeline.RunEvents;
+import dev.minos.scenario.internal.record.timeline.RunEvents;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.minos.report.internal.data;
 
-import dev.minos.scenario.internal.result.RecordedRun;
-import dev.minos.scenario.internal.result.RunInfo;
+import dev.minos.scenario.internal.judge.stored.RecordedRun;
+import dev.minos.scenario.internal.judge.stored.RunInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

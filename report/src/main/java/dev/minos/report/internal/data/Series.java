@@ -1,7 +1,7 @@
 package dev.minos.report.internal.data;
 
 import dev.minos.history.History;
-import dev.minos.scenario.internal.timeline.Served;
+import dev.minos.scenario.internal.record.timeline.Served;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

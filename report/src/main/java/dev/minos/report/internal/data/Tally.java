@@ -3,7 +3,7 @@ package dev.minos.report.internal.data;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.report.internal.html.Formats;
-import dev.minos.scenario.internal.timeline.Served;
+import dev.minos.scenario.internal.record.timeline.Served;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 

@@ -1,8 +1,8 @@
 package dev.minos.report.internal.data;
 
 import dev.minos.history.History;
-import dev.minos.scenario.internal.timeline.FaultSpan;
-import dev.minos.scenario.internal.timeline.Served;
+import dev.minos.scenario.internal.record.timeline.FaultSpan;
+import dev.minos.scenario.internal.record.timeline.Served;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

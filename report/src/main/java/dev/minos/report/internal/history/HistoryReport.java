@@ -7,7 +7,7 @@ import dev.minos.report.internal.html.Page;
 import dev.minos.report.internal.timeline.TimelineSection;
 import dev.minos.report.internal.timeline.Witnesses;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;

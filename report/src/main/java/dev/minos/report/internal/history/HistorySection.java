@@ -18,7 +18,7 @@ import dev.minos.report.internal.section.MeasuresSection;
 import dev.minos.report.internal.section.VerdictMarkup;
 import dev.minos.report.internal.timeline.TimelineSection;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.internal.result.Availability;
+import dev.minos.scenario.internal.judge.service.Availability;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

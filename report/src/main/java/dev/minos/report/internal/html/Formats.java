@@ -5,7 +5,7 @@ import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import dev.minos.history.Values;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;

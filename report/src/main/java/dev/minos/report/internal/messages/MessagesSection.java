@@ -8,7 +8,7 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
 import dev.minos.scenario.internal.record.RunFiles;
-import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.record.timeline.FaultSpan;
 import dev.minos.system.internal.spi.MessageSource;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.section.ModeFigures;
 import dev.minos.report.internal.section.RunOverview;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.internal.result.RunInfo;
+import dev.minos.scenario.internal.judge.stored.RunInfo;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -6,8 +6,8 @@ import dev.minos.report.internal.section.RunOverview;
 import dev.minos.report.internal.section.VerdictMarkup;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.internal.result.ModeStatus;
-import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.judge.verdict.ModeStatus;
+import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

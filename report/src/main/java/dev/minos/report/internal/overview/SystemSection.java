@@ -5,7 +5,7 @@ import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.section.RunOverview;
 import dev.minos.report.internal.section.VerdictMarkup;
 import dev.minos.scenario.Expectation;
-import dev.minos.scenario.internal.result.RunInfo;
+import dev.minos.scenario.internal.judge.stored.RunInfo;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;

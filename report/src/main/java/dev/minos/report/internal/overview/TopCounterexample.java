@@ -6,7 +6,7 @@ import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.internal.result.ModeStatus;
+import dev.minos.scenario.internal.judge.verdict.ModeStatus;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 

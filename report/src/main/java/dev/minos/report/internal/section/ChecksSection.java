@@ -4,7 +4,7 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.Check;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import java.util.List;
 
 /** Every check of a run, and how it ended. */

@@ -4,9 +4,9 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.LostWrites;
-import dev.minos.scenario.internal.result.RunVerdict;
-import dev.minos.scenario.internal.verdict.Note.Effect;
-import dev.minos.scenario.internal.verdict.Notes;
+import dev.minos.scenario.internal.judge.verdict.RunVerdict;
+import dev.minos.scenario.internal.record.Note.Effect;
+import dev.minos.scenario.internal.record.Notes;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,10 +3,10 @@ package dev.minos.report.internal.section;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
-import dev.minos.scenario.internal.result.DiskFaults;
-import dev.minos.scenario.internal.result.NodeRow;
-import dev.minos.scenario.internal.result.RecordedRun;
-import dev.minos.scenario.internal.verdict.Note;
+import dev.minos.scenario.internal.explain.NodeRow;
+import dev.minos.scenario.internal.judge.stored.RecordedRun;
+import dev.minos.scenario.internal.judge.verdict.DiskFaults;
+import dev.minos.scenario.internal.record.Note;
 import java.io.IOException;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import dev.minos.report.internal.data.Tally;
 import dev.minos.report.internal.data.Traffic;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
-import dev.minos.scenario.internal.result.Availability;
+import dev.minos.scenario.internal.judge.service.Availability;
 import java.util.ArrayList;
 import java.util.List;
 

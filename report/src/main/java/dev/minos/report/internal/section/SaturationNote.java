@@ -2,8 +2,8 @@ package dev.minos.report.internal.section;
 
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
+import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import dev.minos.scenario.internal.record.Saturation;
-import dev.minos.scenario.internal.result.RunVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import dev.minos.history.History;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
-import dev.minos.scenario.internal.result.Judge;
+import dev.minos.scenario.internal.judge.mode.Judge;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

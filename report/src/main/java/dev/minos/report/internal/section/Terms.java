@@ -1,7 +1,7 @@
 package dev.minos.report.internal.section;
 
 import dev.minos.report.internal.html.Markup;
-import dev.minos.scenario.internal.result.Availability.Scope;
+import dev.minos.scenario.internal.judge.service.Availability.Scope;
 import java.util.List;
 
 /** Column headings with a definition, which is their tooltip. */

@@ -4,7 +4,7 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
 import dev.minos.report.internal.section.VerdictMarkup;
-import dev.minos.scenario.internal.result.ModeStatus;
+import dev.minos.scenario.internal.judge.verdict.ModeStatus;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -16,7 +16,7 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.PackedJson;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.record.timeline.FaultSpan;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -7,7 +7,7 @@ import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.report.internal.data.Run;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import dev.minos.checker.Counterexample.Role;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.report.internal.data.Violation;
-import dev.minos.scenario.internal.timeline.FaultSpan;
+import dev.minos.scenario.internal.record.timeline.FaultSpan;
 import dev.minos.testing.harness.FaultSpans;
 import java.util.List;
 import java.util.Map;

@@ -4,8 +4,8 @@ import static dev.minos.cli.bench.targets.RunFigures.median;
 
 import dev.minos.cli.bench.targets.Ratio.Target;
 import dev.minos.fault.internal.support.Tools;
-import dev.minos.scenario.internal.file.ScenarioYaml;
-import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.describe.file.ScenarioYaml;
+import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.shrink.Replay;
 import java.io.IOException;
 import java.nio.file.Files;

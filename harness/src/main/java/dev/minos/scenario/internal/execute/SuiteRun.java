@@ -1,0 +1,263 @@
+package dev.minos.scenario.internal.execute;
+
+import dev.minos.checker.Engine;
+import dev.minos.fault.CannotInjectException;
+import dev.minos.scenario.Cause;
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.describe.Reason;
+import dev.minos.scenario.internal.describe.file.ScenarioYaml;
+import dev.minos.scenario.internal.describe.file.Suite;
+import dev.minos.scenario.internal.execute.reuse.ReusePolicy;
+import dev.minos.scenario.internal.execute.reuse.SharedCluster;
+import dev.minos.scenario.internal.explain.JUnitXml;
+import dev.minos.scenario.internal.judge.service.Availability;
+import dev.minos.scenario.internal.judge.stored.RunJson;
+import dev.minos.scenario.internal.judge.verdict.RunVerdict;
+import dev.minos.scenario.internal.record.AtomicFiles;
+import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.record.RunRecord;
+import dev.minos.system.internal.spi.SystemFileException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The scenarios of a suite, one after the other. {@link #run} belongs to one thread; {@link #interrupt} may come from
+ * any: it ends the scenario that runs and starts no other.
+ */
+public final class SuiteRun {
+    private final Suite suite;
+    private final ScenarioRun.Setup setup;
+    private final RunDirectory directory;
+    private final Consumer<RunResult> onResult;
+    private final List<RunResult> results = new ArrayList<>();
+    /** Files that could not be written, and why; the next scenario's end may bring what is missing. */
+    private final Map<Path, IOException> unwritten = new LinkedHashMap<>();
+
+    private Engine engine = Engine.AUTO;
+
+    /** Why the system file does not fit its store, which ends the suite; null while it does. */
+    private @Nullable SystemFileException mismatch;
+
+    private boolean reusesClusters;
+    /** The cluster of the current scenario or for the next one; null if that gets its own. */
+    private @Nullable SharedCluster shared;
+
+    private volatile boolean interrupted;
+    private volatile @Nullable ScenarioRun current;
+
+    /** @param onResult receives each result as soon as it is known */
+    public SuiteRun(Suite suite, ScenarioRun.Setup setup, RunDirectory directory, Consumer<RunResult> onResult) {
+        this.suite = suite;
+        this.setup = setup;
+        this.directory = directory;
+        this.onResult = onResult;
+    }
+
+    /**
+     * Lets consecutive scenarios share a running cluster, each with keys of its own. They must have the same nodes and
+     * options, workloads that take fresh keys, and only faults that leave nothing behind. A scenario that does not end as expected
+     * is followed by a fresh cluster. For systems whose nodes are processes of this machine.
+     */
+    public SuiteRun reusingClusters() {
+        reusesClusters = true;
+        return this;
+    }
+
+    /** Chooses the engine for the final check of register workloads. Call it just before {@link #run}. */
+    public void checkWith(Engine other) {
+        engine = other;
+    }
+
+    public void interrupt() {
+        interrupted = true;
+        ScenarioRun running = current;
+        if (running != null) {
+            running.interrupt();
+        }
+    }
+
+    /**
+     * @throws IOException when the results could not be written, unless they report something worse; or when the system
+     *     file does not fit its store
+     */
+    public List<RunResult> run() throws IOException, InterruptedException {
+        try {
+            runAll();
+        } finally {
+            stopSharedCluster();
+        }
+        if (!unwritten.isEmpty() && results.stream().allMatch(result -> result.conclusion() == Conclusion.EXPECTED)) {
+            throw unwritten.values().iterator().next();
+        }
+        return List.copyOf(results);
+    }
+
+    private void runAll() throws IOException, InterruptedException {
+        Instant started = Instant.now();
+        long startedNanos = System.nanoTime();
+        for (Scenario scenario : suite.scenarios()) {
+            boolean sharesWithNext = sharesWithNext(results.size());
+            chooseCluster(scenario, sharesWithNext);
+            RunResult result = interrupted ? notRun(scenario) : one(scenario);
+            if (shared != null && !(sharesWithNext && shared.isKept())) {
+                stopSharedCluster();
+            }
+            results.add(result);
+            if (mismatch == null) {
+                onResult.accept(result);
+            }
+            long millis = Duration.ofNanos(System.nanoTime() - startedNanos).toMillis();
+            RunJson.SuiteFacts facts =
+                    new RunJson.SuiteFacts(setup.seed(), started.toString(), millis, setup.command());
+            if (!isOne()) {
+                write(directory.suite(), RunJson.suite(suite, facts, results));
+            }
+            write(directory.junit(), JUnitXml.of(suite.name(), withUnfinished(), suite.skipped()));
+            if (mismatch != null) {
+                throw mismatch;
+            }
+        }
+    }
+
+    /** The stored results must not pass if the testbed is killed before its last scenario has ended. */
+    private List<RunResult> withUnfinished() {
+        Stream<RunResult> unfinished = suite.scenarios().stream()
+                .skip(results.size())
+                .map(one -> result(one, directory.path(), Conclusion.UNKNOWN, "Not run: the suite has not ended."));
+        return Stream.concat(results.stream(), unfinished).toList();
+    }
+
+    private boolean sharesWithNext(int index) {
+        List<Scenario> scenarios = suite.scenarios();
+        return reusesClusters
+                && !setup.drawn()
+                && index + 1 < scenarios.size()
+                && ReusePolicy.canShare(scenarios.get(index), scenarios.get(index + 1));
+    }
+
+    /** Keeps the previous scenario's cluster if it is still healthy, or has a crash that no scenario has reported. */
+    private void chooseCluster(Scenario scenario, boolean sharesWithNext) {
+        String problem = shared == null || interrupted || shared.hasUnjudgedFailure() ? null : shared.problem();
+        if (problem != null) {
+            setup.display().out().printf("%-16s starts a fresh cluster: %s%n", scenario.name(), problem);
+            stopSharedCluster();
+        }
+        if (shared == null && sharesWithNext) {
+            shared = new SharedCluster(setup.systems());
+        }
+    }
+
+    private void stopSharedCluster() {
+        SharedCluster cluster = shared;
+        shared = null;
+        if (cluster != null) {
+            try {
+                cluster.close();
+            } catch (IOException e) {
+                unwritten.put(directory.path(), e);
+            }
+        }
+    }
+
+    /** What has been found must not be lost with a disk that is full. */
+    private void write(Path file, String text) {
+        try {
+            AtomicFiles.write(file, text);
+            unwritten.remove(file);
+        } catch (IOException e) {
+            unwritten.put(file, e);
+        }
+    }
+
+    private RunResult notRun(Scenario scenario) {
+        return result(scenario, directory.path(), Conclusion.UNKNOWN, "Not run: the suite was interrupted.");
+    }
+
+    private static RunResult result(Scenario scenario, Path path, Conclusion conclusion, String sentence) {
+        Cause cause = conclusion == Conclusion.FAILED ? Cause.TESTBED_FAILURE : Cause.INCONCLUSIVE;
+        return new RunResult(
+                scenario,
+                path,
+                Duration.ZERO,
+                new RunVerdict(conclusion, cause, sentence, List.of(), RunRecord.NONE),
+                Availability.NONE);
+    }
+
+    /** A scenario that is run by itself needs no directory inside another. */
+    private boolean isOne() {
+        return setup.suite() == null;
+    }
+
+    /** Scenarios that were drawn are to differ in everything else that is drawn, too. */
+    private long seedOf(Scenario scenario) {
+        return setup.drawn()
+                ? new SplittableRandom(new SplittableRandom(setup.seed()).nextLong()
+                                        + scenario.name().hashCode())
+                                .nextLong()
+                        >>> 1
+                : setup.seed();
+    }
+
+    private RunResult skipped(Scenario scenario, RunDirectory own, String obstacle) {
+        String sentence = "Skipped: its faults cannot be injected: " + obstacle + ".";
+        RunResult skipped = result(scenario, own.path(), Conclusion.UNKNOWN, sentence);
+        write(own.verdict(), RunJson.verdict(skipped));
+        return skipped;
+    }
+
+    private RunResult one(Scenario scenario) throws InterruptedException {
+        RunDirectory own =
+                isOne() ? directory : new RunDirectory(directory.path().resolve(scenario.name()));
+        try {
+            Files.createDirectories(own.path());
+            String unsaid = scenario.unsaid();
+            String obstacle = unsaid == null ? setup.systems().obstacle(scenario.needs()) : unsaid;
+            if (obstacle != null) {
+                AtomicFiles.write(own.scenario(), ScenarioYaml.text(scenario));
+                return skipped(scenario, own, obstacle);
+            }
+            long seed = scenario.seedOr(seedOf(scenario));
+            SharedCluster cluster = shared;
+            ScenarioRun run = new ScenarioRun(
+                    scenario.withSeed(seed), setup.on(cluster == null ? setup.systems() : cluster, seed), own);
+            run.checkWith(engine);
+            current = run;
+            if (interrupted) {
+                run.interrupt();
+            }
+            RunResult result = run.run();
+            if (cluster != null) {
+                cluster.ended(result);
+            }
+            if (run.unwritten() != null) {
+                unwritten.put(own.verdict(), run.unwritten());
+            }
+            return result;
+        } catch (CannotInjectException e) {
+            return skipped(scenario, own, String.valueOf(e.getMessage()));
+        } catch (IOException | RuntimeException e) {
+            if (e instanceof SystemFileException wrong) {
+                mismatch = wrong;
+            }
+            String why = e instanceof IOException ? Reason.of(e) : "The testbed failed: " + e;
+            RunResult failed = result(scenario, own.path(), Conclusion.FAILED, why);
+            write(own.verdict(), RunJson.verdict(failed));
+            return failed;
+        } finally {
+            current = null;
+        }
+    }
+}

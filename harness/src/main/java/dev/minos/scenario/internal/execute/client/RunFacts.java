@@ -1,0 +1,51 @@
+package dev.minos.scenario.internal.execute.client;
+
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.describe.RunPolicy;
+import dev.minos.scenario.internal.describe.file.ScenarioBuilder;
+import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.record.RunOrigin;
+import dev.minos.system.ReadMode;
+import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.StoreTraits;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * What is certain of a run before it begins.
+ *
+ * @param clock ns since the run was made; everything recorded of it is dated by this clock
+ */
+public record RunFacts(
+        Scenario scenario, RunOrigin origin, RunDirectory directory, Instant started, LongSupplier clock) {
+    /** The same facts with the read modes that the system declares, each with clients of its own. */
+    public RunFacts on(SystemUnderTest system) {
+        List<ReadMode> modes = StoreTraits.of(system)
+                .modesFor(system.readModes(), scenario.workload().kind().needs());
+        Scenario bound = ScenarioBuilder.of(
+                scenario,
+                draft -> draft.workload = ModeClients.separate(
+                        draft.workload.on(claims(modes)), system.nodes().size()));
+        return with(bound);
+    }
+
+    public RunFacts with(Scenario other) {
+        return new RunFacts(other, origin, directory, started, clock);
+    }
+
+    /** A scenario that expects a linearizable mode to fail breaks the store on purpose, so its staleness bounds are void. */
+    private List<ReadMode> claims(List<ReadMode> modes) {
+        boolean isBroken = modes.stream()
+                .anyMatch(mode -> mode.guarantee().impliesLinearizability()
+                        && scenario.expected(mode.name()) == Expectation.VIOLATION);
+        return modes.stream()
+                .map(mode -> isBroken ? mode.withMaxStaleness(null) : mode)
+                .toList();
+    }
+
+    public RunPolicy policy() {
+        return RunPolicy.of(scenario, origin.drawn());
+    }
+}

@@ -1,0 +1,234 @@
+package dev.minos.scenario.internal.explain;
+
+import dev.minos.checker.Counterexample;
+import dev.minos.checker.internal.explain.OperationPicture;
+import dev.minos.checker.internal.text.Phrases;
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.internal.describe.Reason;
+import dev.minos.scenario.internal.judge.mode.AnomalyText;
+import dev.minos.scenario.internal.judge.mode.BoundCheck;
+import dev.minos.scenario.internal.judge.mode.Judge;
+import dev.minos.scenario.internal.judge.stored.RecordedRun;
+import dev.minos.scenario.internal.judge.verdict.DiskFaults;
+import dev.minos.scenario.internal.judge.verdict.ModeStatus;
+import dev.minos.scenario.internal.judge.verdict.RunVerdict;
+import dev.minos.scenario.internal.record.Note;
+import dev.minos.scenario.internal.record.timeline.NodeTrack;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The anomalies of a run and the state of its nodes, for the terminal and for a failed JUnit test. */
+public final class ViolationText {
+    /** A longer history is not read again only to draw a few of its operations. */
+    private static final long MAX_HISTORY_BYTES = 100 << 20;
+
+    private static final int MAX_ROLES = 8;
+    private static final Set<String> SHOWN_ELSEWHERE = Set.of(BoundCheck.DETAIL, Judge.KNOSSOS);
+
+    private ViolationText() {}
+
+    /**
+     * The lines to print below a scenario's result. Modes in which anything may happen are left to the report.
+     *
+     * @param directory the run's directory
+     */
+    public static List<String> lines(List<ModeResult> modes, Path directory) {
+        return read(directory, run -> lines(modes, run, Set.of()));
+    }
+
+    private static List<String> lines(List<ModeResult> modes, RecordedRun run, Set<String> hidden) {
+        List<String> lines = new ArrayList<>();
+        for (ModeResult mode : modes) {
+            if ((mode.expectation() != Expectation.ANY || mode.violatesClaim())
+                    && !mode.anomalies().isEmpty()) {
+                separate(lines);
+                of(mode, run, hidden).forEach(line -> lines.add(line.isEmpty() ? line : "  " + line));
+                separate(lines);
+            }
+        }
+        List<String> nodes = ofNodes(run);
+        if (!nodes.isEmpty()) {
+            separate(lines);
+            nodes.forEach(line -> lines.add("  " + line));
+            separate(lines);
+        }
+        return lines;
+    }
+
+    /** The rows of the nodes and the disk faults of a run that the store failed, without indentation. */
+    public static List<String> ofNodes(Path directory) {
+        return read(directory, ViolationText::ofNodes);
+    }
+
+    private static List<String> ofNodes(RecordedRun run) {
+        List<String> lines = new ArrayList<>();
+        try {
+            RunVerdict verdict = run.stored();
+            for (Note crash : NodeRow.traces(verdict)) {
+                lines.add("the log of " + AnomalyText.plain(crash.clause().node()) + " at its crash:");
+                crash.trace().forEach(line -> lines.add("  | " + AnomalyText.plain(line)));
+            }
+            if (NodeRow.areDue(verdict)) {
+                lines.add("nodes at the end, each with its most frequent error and the log lines that only it has:");
+                NodeRow.of(run, history(run)).forEach(row -> lines.addAll(row.lines()));
+            }
+            List<String> faults = verdict.isStoreFailure() ? DiskFaults.sentences(run.faults()) : List.of();
+            if (!faults.isEmpty()) {
+                lines.add("crash points and disk faults:");
+                faults.forEach(text -> lines.add("  - " + AnomalyText.plain(text)));
+            }
+        } catch (IOException unreadable) {
+            lines.add(unreadable(unreadable));
+        }
+        return lines;
+    }
+
+    /** The {@link #lines} of a run without what it says elsewhere: the quoted anomaly, staleness bounds and Knossos' opinion. */
+    public static List<String> below(RunResult result) {
+        return unquoted(result.verdict(), read(result.directory(), run -> lines(result.modes(), run, SHOWN_ELSEWHERE)));
+    }
+
+    /** The same for the anomalies of one mode, without indentation. */
+    public static List<String> below(RunResult result, ModeResult mode) {
+        return unquoted(result.verdict(), read(result.directory(), run -> of(mode, run, SHOWN_ELSEWHERE)));
+    }
+
+    /** These lines without the anomaly that the verdict's sentence quotes. */
+    public static List<String> unquoted(RunVerdict verdict, List<String> lines) {
+        List<String> rest = new ArrayList<>(lines);
+        verdict.quotedAnomaly().ifPresent(quoted -> {
+            String named = AnomalyText.plain(quoted.name() + ": " + quoted.description());
+            rest.replaceAll(line -> line.replace(named, AnomalyText.plain(quoted.name() + ":")));
+            rest.removeIf(line -> line.strip().equals(quoted.description()));
+        });
+        return rest;
+    }
+
+    /** The description in a line of {@link #lines}, without its article, if the sentence quotes it; otherwise empty. */
+    public static String quoted(String line, String sentence) {
+        String text = line.strip().replaceFirst("^([\\w-]+: )?([Tt]he )?", "");
+        return text.contains(" ") && sentence.contains(text) ? text : "";
+    }
+
+    /** How many reads of a mode were stale, and by how much; empty if that was not measured. */
+    public static String staleReads(ModeResult mode) {
+        ModeResult.StaleReads stale = mode.staleness();
+        if (stale == null || stale.reads() == 0) {
+            return "";
+        }
+        String reads = String.format(Locale.ROOT, "%,d read%s", stale.reads(), stale.reads() == 1 ? "" : "s");
+        if (stale.stale() == 0) {
+            return "None of " + reads + " was stale.";
+        }
+        return String.format(
+                Locale.ROOT,
+                "%,d of %s %s stale, by up to %s and %,d version%s.",
+                stale.stale(),
+                reads,
+                stale.stale() == 1 ? "was" : "were",
+                Phrases.duration(Math.round(stale.maxMillis() * 1e6)),
+                stale.maxVersions(),
+                stale.maxVersions() == 1 ? "" : "s");
+    }
+
+    /** The anomalies of one mode, and its details except the hidden ones. */
+    private static List<String> of(ModeResult mode, RecordedRun run, Set<String> hidden) {
+        List<String> lines = new ArrayList<>();
+        lines.add(ModeStatus.Kind.ofViolation(mode).note() + " violation in " + mode.mode() + ":");
+        List<Operation> cited = List.of();
+        if (mode.violations().isEmpty()) {
+            History history = history(run);
+            lines.addAll(AnomalyText.lines(mode.anomalies(), mode.details(), history));
+            cited = mode.anomalies().isEmpty()
+                    ? cited
+                    : AnomalyText.cited(history, mode.anomalies().get(0).operations());
+        } else {
+            ModeResult.Violation first = mode.violations().get(0);
+            lines.add(AnomalyText.names(
+                    mode.anomalies(),
+                    mode.details(),
+                    mode.violations().stream().map(ModeResult.Violation::key).toList()));
+            // A workload may know the cause of a counterexample.
+            mode.anomalies().stream()
+                    .limit(1)
+                    .filter(cause -> !cause.description().equals(first.sentence()))
+                    .forEach(cause -> lines.add(AnomalyText.plain(cause.description())));
+            lines.add(first.sentence());
+            Counterexample example = first.example();
+            if (example != null) {
+                lines.addAll(OperationPicture.draw(example));
+                cited = example.shown();
+            }
+        }
+        lines.addAll(roles(cited, run));
+        if (mode.staleness() != null && mode.staleness().stale() > 0) {
+            lines.add(staleReads(mode));
+        }
+        Map<String, List<String>> details = new LinkedHashMap<>(mode.details());
+        details.keySet().removeAll(hidden);
+        lines.addAll(AnomalyText.details(details));
+        return lines;
+    }
+
+    /** What each node was while it served the last operations. */
+    private static List<String> roles(List<Operation> cited, RecordedRun run) {
+        List<NodeTrack> tracks;
+        try {
+            tracks = run.timeline().tracks();
+        } catch (IOException unreadable) {
+            return List.of();
+        }
+        Map<String, String> operations = new LinkedHashMap<>();
+        cited.stream()
+                .sorted(Comparator.comparingInt(Operation::invoked))
+                .skip(Math.max(0, cited.size() - MAX_ROLES))
+                .forEach(one ->
+                        operations.merge(NodeTrack.during(tracks, one), "#" + one.index(), (a, b) -> a + ", " + b));
+        operations.remove("");
+        return operations.entrySet().stream()
+                .map(role -> AnomalyText.plain(role.getValue() + ": " + role.getKey()))
+                .toList();
+    }
+
+    private static void separate(List<String> lines) {
+        if (lines.isEmpty() || !lines.get(lines.size() - 1).isEmpty()) {
+            lines.add("");
+        }
+    }
+
+    /** Empty if it cannot be read: the evidence is then printed without a picture. */
+    private static History history(RecordedRun run) {
+        try {
+            return Files.size(run.files().history()) > MAX_HISTORY_BYTES
+                    ? History.builder().build()
+                    : run.history();
+        } catch (IOException unreadable) {
+            return History.builder().build();
+        }
+    }
+
+    private static List<String> read(Path directory, Function<RecordedRun, List<String>> lines) {
+        try {
+            return lines.apply(new RecordedRun(directory));
+        } catch (IOException e) {
+            return List.of(unreadable(e));
+        }
+    }
+
+    private static String unreadable(IOException failure) {
+        return AnomalyText.plain("the files of the run cannot be read: " + Reason.of(failure));
+    }
+}
