@@ -58,7 +58,7 @@ public record NodeTrack(String node, List<NodeSpan> spans, List<Commit> commits)
                     open = now;
                 }
             }
-            if (hasIndex && sample.commit() >= 0) {
+            if (hasIndex && sample.error() == null) {
                 commits.add(new Commit(now.fromNanos(), sample.commit()));
             }
         }
