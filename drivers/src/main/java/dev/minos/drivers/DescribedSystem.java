@@ -101,6 +101,7 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
                     Files.createDirectories(directory(node)),
                     disk(node),
                     (command, environment, onExit) -> newProcess(node, command, environment, onExit),
+                    this::writeConfiguration,
                     () -> starting(node));
             NodeLauncher launcher = new NodeLauncher(launch, site, valuesAt(node, nodes), nodeOptions);
             launchers.put(node, launcher);

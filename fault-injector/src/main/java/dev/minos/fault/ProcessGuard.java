@@ -117,7 +117,7 @@ public final class ProcessGuard implements AutoCloseable {
         }
     }
 
-    /** An empty directory that is to be removed at the end, if it is still there; its path has no blanks. */
+    /** Removes a directory at the end. Its path must have no blanks, and it must be empty unless it is named {@code minos-config-*}. */
     public synchronized void removeAtEnd(Path directory) throws IOException {
         directories.add(directory);
         tell("d " + directory);

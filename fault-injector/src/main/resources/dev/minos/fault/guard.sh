@@ -1,6 +1,6 @@
 # Outlives the testbed's JVM by a second or two and takes its processes with it. See ProcessGuard.
 # Standard input is a pipe from the JVM: "+ pid starttime" registers a process, "- pid" releases it,
-# "d path" is an empty directory to be removed at the end, and "q" says that the JVM is starting no process any more.
+# "d path" is a directory to be removed at the end, and "q" says that the JVM is starting no process any more.
 # The arguments are the mark that the processes carry in their environment, and the session of the JVM.
 trap '' HUP INT QUIT TERM
 mark=$1
@@ -64,6 +64,7 @@ while [ $quiet -lt 3 ] && [ $rounds -lt 40 ]; do
 done
 
 for directory in $directories; do
+    case $directory in */minos-config-*) rm -f "$directory"/* ;; esac
     tries=0
     while [ -d "$directory" ] && ! rmdir "$directory" 2>/dev/null && [ $tries -lt 100 ]; do # a starved process ends slowly
         tries=$((tries + 1))

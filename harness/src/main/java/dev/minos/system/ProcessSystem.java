@@ -108,6 +108,11 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
         return process;
     }
 
+    /** Writes a file of a node's configuration, so that its secrets stay out of the run's directory. Not API. */
+    protected final void writeConfiguration(Path file, String text) throws IOException {
+        wiring.hosts().writeConfiguration(file, text, Secrets.of(this));
+    }
+
     /** A subclass's own kind of process has no record, so the state of its node excuses it. */
     private void ended(NodeProcess.Exit exit) {
         Disk disk = disk(exit.node());
@@ -269,7 +274,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
 
     @Override
     public void fetchLogs() throws IOException {
-        wiring.hosts().fetchLogs(directory);
+        wiring.hosts().fetchLogs(directory, Secrets.of(this));
     }
 
     @Override
@@ -349,7 +354,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
                 // Its guard has ended what ran there; nobody else could.
                 return;
             }
-            ground.fetchLogs(directory);
+            ground.fetchLogs(directory, Secrets.of(this));
             InParallel.forEach(processes.values(), NodeProcess::kill);
         }
     }

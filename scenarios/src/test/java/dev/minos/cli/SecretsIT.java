@@ -85,8 +85,8 @@ final class SecretsIT {
 
     @Test
     @TakesLong
-    void aKilledTestbedLeavesNoSecretInALog() throws Exception {
-        store.write("print('using', os.environ['A'])", "environment: {A: '{secret:MY_LOGIN}'}\n");
+    void aKilledTestbedLeavesNoSecretInALogOrAConfiguration() throws Exception {
+        store.write("print('using', open('a.conf').read())", "files: {a.conf: '{secret:MY_LOGIN}'}\n");
         Path log = store.runs().resolve("latest/nodes/n1/node.log");
         String[] words = (store.run() + " --time 60s --out " + store.runs()).split(" ");
 
@@ -96,6 +96,8 @@ final class SecretsIT {
         }
 
         assertTrue(Files.readString(log).startsWith("using ***"));
+        Path hidden = Files.readSymbolicLink(log.resolveSibling("a.conf")).getParent();
+        assertTrue(Waiting.until(() -> !Files.exists(hidden), Duration.ofSeconds(30)), "the guard deletes " + hidden);
         assertEquals(List.of(), leaks());
     }
 

@@ -56,7 +56,13 @@ public final class NodeLauncher implements ProcessGroup.Starter {
             Path data,
             @Nullable Disk disk,
             Processes processes,
+            Configuration configuration,
             Runnable beforeEachStart) {}
+
+    /** Writes the files of a node's configuration. */
+    public interface Configuration {
+        void write(Path file, String text) throws IOException;
+    }
 
     public NodeLauncher(Launch launch, Site site, Map<String, String> values, Map<String, String> nodeOptions)
             throws SystemFileException {
@@ -199,7 +205,7 @@ public final class NodeLauncher implements ProcessGroup.Starter {
             Path path = site.home().resolve(file.name());
             String text = file.fill(current);
             Files.createDirectories(Objects.requireNonNull(path.getParent()));
-            Files.writeString(path, text);
+            site.configuration().write(path, text);
         }
         if (!provision.init().isEmpty()) {
             init(fill(provision.init(), current));

@@ -83,7 +83,7 @@ public record MaskedFiles(Secrets secrets) {
         try (Stream<Path> paths = Files.walk(data)) {
             for (Path file : paths.filter(one -> Files.isRegularFile(one, NOFOLLOW_LINKS))
                     .toList()) {
-                if (!chunksWithSecrets(file).isEmpty()) {
+                if (hasSecret(file)) {
                     found.add(file);
                 }
             }
@@ -141,25 +141,27 @@ public record MaskedFiles(Secrets secrets) {
     }
 
     private void blank(Path file) throws IOException {
-        for (long position : chunksWithSecrets(file)) {
-            byte[] blanked = secrets.blanked(chunk(file, position)).getBytes(ISO_8859_1);
-            try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
-                out.seek(position);
-                out.write(blanked);
+        for (long position = 0; position < Files.size(file); position += CHUNK_BYTES) {
+            String chunk = chunk(file, position);
+            String blanked = secrets.blanked(chunk);
+            if (!blanked.equals(chunk)) {
+                try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+                    out.seek(position);
+                    out.write(blanked.getBytes(ISO_8859_1));
+                }
             }
         }
     }
 
-    /** Returns the positions of the chunks that have a secret. A file may have any bytes and any size. */
-    private List<Long> chunksWithSecrets(Path file) throws IOException {
-        List<Long> positions = new ArrayList<>();
+    /** A file may have any bytes and any size, so it is read in chunks that overlap. */
+    private boolean hasSecret(Path file) throws IOException {
         for (long position = 0; position < Files.size(file); position += CHUNK_BYTES) {
             String chunk = chunk(file, position);
             if (!secrets.masked(chunk).equals(chunk)) {
-                positions.add(position);
+                return true;
             }
         }
-        return positions;
+        return false;
     }
 
     private static String chunk(Path file, long position) throws IOException {

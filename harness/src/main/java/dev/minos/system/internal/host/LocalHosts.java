@@ -9,12 +9,17 @@ import dev.minos.fault.internal.disk.VolatileDisk;
 import dev.minos.fault.internal.namespace.NamespaceNetwork;
 import dev.minos.fault.internal.process.LocalClock;
 import dev.minos.fault.internal.process.SharedMemory;
+import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +34,10 @@ public final class LocalHosts implements NodeHosts {
     private final Path directory;
     private final @Nullable NamespaceNetwork network;
     private final ProcessGuard guard;
+
+    /** The masked text of each file that is a link while the nodes run. */
+    private final Map<Path, String> maskedFiles = new HashMap<>();
+
     private final @Nullable SharedMemory memory;
 
     /** @param directory gets a directory a node */
@@ -105,8 +114,35 @@ public final class LocalHosts implements NodeHosts {
         };
     }
 
+    /**
+     * A file with a secret becomes a link to a temporary one, which the guard deletes however the testbed exits. The name of that file
+     * cannot be listed or guessed, so it may be readable by a node that runs as another user. A simulated disk has no such links.
+     */
     @Override
-    public void close() throws IOException {
+    public synchronized void writeConfiguration(Path file, String text, Secrets secrets) throws IOException {
+        String masked = secrets.masked(text);
+        if (masked.equals(text)
+                || directory.relativize(file).getName(1).toString().equals("data")) {
+            Files.writeString(file, text);
+            return;
+        }
+        Path hidden = Files.createTempDirectory("minos-config-");
+        guard.removeAtEnd(hidden);
+        Files.setPosixFilePermissions(hidden, PosixFilePermissions.fromString("rwx--x--x"));
+        Path target = Files.writeString(hidden.resolve(UUID.randomUUID() + "-" + file.getFileName()), text);
+        Files.deleteIfExists(file);
+        Files.createSymbolicLink(file, target);
+        maskedFiles.put(file, masked);
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
         guard.close();
+        for (Map.Entry<Path, String> file : maskedFiles.entrySet()) {
+            if (Files.isSymbolicLink(file.getKey())) {
+                Files.delete(file.getKey());
+                Files.writeString(file.getKey(), file.getValue());
+            }
+        }
     }
 }

@@ -4,8 +4,10 @@ import dev.minos.fault.Disk;
 import dev.minos.fault.FakeClock;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.internal.process.SharedMemory;
+import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -48,7 +50,12 @@ public interface NodeHosts extends AutoCloseable {
     SocketRoute inside(String node, InetSocketAddress address) throws IOException;
 
     /** Brings the nodes' logs into a directory of this machine, where they are not there already. */
-    default void fetchLogs(Path directory) throws IOException {}
+    default void fetchLogs(Path directory, Secrets secrets) throws IOException {}
+
+    /** Writes a file of a node's configuration, which may hold secrets. */
+    default void writeConfiguration(Path file, String text, Secrets secrets) throws IOException {
+        Files.writeString(file, text);
+    }
 
     /** Why nothing is known any more of what happens there; null as long as something is. */
     default @Nullable String loss() {

@@ -11,6 +11,7 @@ import dev.minos.fault.ssh.SshConnection;
 import dev.minos.fault.ssh.internal.HostClock;
 import dev.minos.fault.ssh.internal.HostDisk;
 import dev.minos.system.hosts.HostsFile;
+import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -128,9 +129,9 @@ public final class RemoteHosts implements NodeHosts {
     }
 
     @Override
-    public void fetchLogs(Path directory) throws IOException {
+    public void fetchLogs(Path directory, Secrets secrets) throws IOException {
         for (String node : connections.keySet()) {
-            LogCopy.update(new NodeOutput(home(node)), new NodeOutput(directory.resolve(node)));
+            LogCopy.update(new NodeOutput(home(node)), new NodeOutput(directory.resolve(node)), secrets);
         }
     }
 

@@ -97,7 +97,9 @@ public final class Secrets {
 
     /** Has an asterisk for each character of a secret, so that positions in a log stay valid. */
     public String blanked(String text) {
-        return pattern.matcher(text)
-                .replaceAll(secret -> "*".repeat(secret.group().length()));
+        return mayBeIn(text)
+                ? pattern.matcher(text)
+                        .replaceAll(secret -> "*".repeat(secret.group().length()))
+                : text;
     }
 }
