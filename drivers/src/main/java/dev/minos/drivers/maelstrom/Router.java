@@ -96,7 +96,9 @@ final class Router {
     String fromNode(String node, String line, long nanos) {
         ObjectNode json = Json.parse(line);
         if (json == null) {
-            return "a line to stdout that is not a JSON object (logs belong on stderr)";
+            return Json.beginsWithObject(line)
+                    ? "a message and more on one line of stdout (write each message and its newline at once, under a lock if there are threads)"
+                    : "a line to stdout that is not a JSON object (logs belong on stderr)";
         }
         String dest = json.path("dest").textValue();
         if (dest == null || !json.has("body")) {

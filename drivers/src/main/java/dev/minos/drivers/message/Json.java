@@ -55,4 +55,16 @@ public final class Json {
     public static @Nullable Long whole(JsonNode json) {
         return json.isNumber() && json.canConvertToLong() && json.canConvertToExactIntegral() ? json.longValue() : null;
     }
+
+    /** Returns whether the line begins with a whole JSON object, whatever follows it. */
+    public static boolean beginsWithObject(String line) {
+        try {
+            return MAPPER.reader()
+                    .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readTree(line)
+                    .isObject();
+        } catch (JsonProcessingException e) {
+            return false;
+        }
+    }
 }

@@ -109,7 +109,8 @@ final class RouterTest {
     @Test
     void linesThatAreNoMessagesAreNamed() {
         assertTrue(String.valueOf(send("n0", "elected!")).contains("not a JSON object"));
-        assertTrue(String.valueOf(send("n0", "{'dest': 'n1', 'body': {}} {}")).contains("not a JSON object"));
+        assertTrue(String.valueOf(send("n0", "{'dest': 'n1', 'body': {}}  {}"))
+                .contains("a message and more on one line"));
         assertTrue(String.valueOf(send("n0", "{'dest': null, 'body': {}}")).contains("'dest'"));
         assertTrue(String.valueOf(send("n0", "{'dest': 'n2', 'body': {}}")).contains("no node, client or service"));
         assertTrue(String.valueOf(send("n0", "{'dest': 'n1'}")).contains("'body'"));
