@@ -51,7 +51,7 @@ record Identity(
     }
 
     boolean covers(Failure failure) {
-        if (coversUnderAnyFault(failure.key)) {
+        if (coversUnderAnyFault(failure.key) || failure.releasedKeys.stream().anyMatch(this::coversUnderAnyFault)) {
             return true;
         }
         boolean isListed = symptoms.contains(failure.key) && (anyCause || !is(CrashKey.CODE_ONLY, failure.key));

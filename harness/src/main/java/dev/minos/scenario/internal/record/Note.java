@@ -9,9 +9,9 @@ import java.util.List;
  * @param mode the read or write mode of that check; empty if it concerns the whole run
  * @param symptom the key by which a search tells this failure from others. It is empty if the clause's kind says enough, or
  *     only the words of a workload or a program do
- * @param trace the log of a crash and the lines before it, shortened and without control characters
+ * @param details of a crash or a stall
  */
-public record Note(Effect effect, Clause clause, String check, String mode, String symptom, List<String> trace) {
+public record Note(Effect effect, Clause clause, String check, String mode, String symptom, Details details) {
     /** Follows the mode in the symptom of a read that missed a write which was read again later. */
     public static final String STALE_READ = "/order/stale-read";
 
@@ -39,7 +39,7 @@ public record Note(Effect effect, Clause clause, String check, String mode, Stri
         CHECK_FAILED;
 
         public Note of(Clause clause) {
-            return new Note(this, clause, "", "", "", List.of());
+            return new Note(this, clause, "", "", "", Details.NONE);
         }
 
         public Note of(String sentence) {
@@ -51,8 +51,28 @@ public record Note(Effect effect, Clause clause, String check, String mode, Stri
         }
     }
 
-    public Note {
-        trace = List.copyOf(trace);
+    /**
+     * What is known of a failure beside its sentence.
+     *
+     * @param trace the log of a crash and the lines before it, shortened and without control characters
+     * @param message what the process said of its crash
+     * @param releasedSymptom the symptom that release 0.8.0 gave the crash, if that differs; users' known findings have it
+     * @param fromNanos when a stall began; like {@code toNanos}, 0 for any other note
+     */
+    public record Details(List<String> trace, String message, String releasedSymptom, long fromNanos, long toNanos) {
+        public static final Details NONE = ofStall(0, 0);
+
+        public Details {
+            trace = List.copyOf(trace);
+        }
+
+        public static Details ofStall(long fromNanos, long toNanos) {
+            return new Details(List.of(), "", "", fromNanos, toNanos);
+        }
+    }
+
+    public List<String> trace() {
+        return details.trace();
     }
 
     public String sentence() {
@@ -64,19 +84,19 @@ public record Note(Effect effect, Clause clause, String check, String mode, Stri
     }
 
     public Note about(String otherCheck, String otherMode) {
-        return new Note(effect, clause, otherCheck, otherMode, symptom, trace);
+        return new Note(effect, clause, otherCheck, otherMode, symptom, details);
     }
 
     public Note with(Effect other) {
-        return new Note(other, clause, check, mode, symptom, trace);
+        return new Note(other, clause, check, mode, symptom, details);
     }
 
     /** Users' files of known findings have symptoms, so a released one must never change. */
     public Note withSymptom(String key) {
-        return new Note(effect, clause, check, mode, key, trace);
+        return new Note(effect, clause, check, mode, key, details);
     }
 
-    public Note withTrace(List<String> lines) {
-        return new Note(effect, clause, check, mode, symptom, lines);
+    public Note with(Details other) {
+        return new Note(effect, clause, check, mode, symptom, other);
     }
 }

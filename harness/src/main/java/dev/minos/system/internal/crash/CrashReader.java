@@ -90,7 +90,8 @@ public final class CrashReader {
                                 last.after(),
                                 last.frames(),
                                 last.from(),
-                                report.to())),
+                                report.to(),
+                                last.standsAlone())),
                 () -> logged.add(report));
         return report.to();
     }
@@ -182,7 +183,7 @@ public final class CrashReader {
     private CrashReport unannounced(int code) {
         String exit = "code " + code
                 + Signal.ofExit(code).map(signal -> " (" + signal + ")").orElse("");
-        CrashReport silence = new CrashReport(exit, List.of(), "", List.of(), List.of(), log.size(), log.size());
+        CrashReport silence = new CrashReport(exit, List.of(), "", List.of(), List.of(), log.size(), log.size(), false);
         Optional<CrashReport> last = lastTrace();
         List<Integer> words = LastWords.of(log, last.map(CrashReport::to).orElse(0));
         CrashReport trace = last.filter(one -> !wasHandled(one)).orElse(silence);
@@ -204,7 +205,8 @@ public final class CrashReader {
                         : List.of(),
                 trace.frames(),
                 words.stream().reduce(trace.from(), Math::min),
-                log.size());
+                log.size(),
+                trace.standsAlone());
         TraceFormat format =
                 trace.frames().isEmpty() ? null : traceAt(trace.from()).format();
         boolean isDump = logged.isEmpty() && format != null && format.dumpsState();

@@ -1,7 +1,9 @@
 package dev.minos.system.internal.crash;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,9 +18,17 @@ import java.util.stream.Stream;
  * @param frames the store's top frames, the innermost first
  * @param from the index of the headline in the log
  * @param to the index after its last line
+ * @param standsAlone whether the lines around it may be those of other threads, and so are no part of its identity
  */
 public record CrashReport(
-        String exit, List<String> before, String headline, List<String> after, List<String> frames, int from, int to) {
+        String exit,
+        List<String> before,
+        String headline,
+        List<String> after,
+        List<String> frames,
+        int from,
+        int to,
+        boolean standsAlone) {
     /** A runtime says these of any programming error. */
     private static final Pattern RUNTIME_ERROR = Pattern.compile(
             "runtime error|out of (range|bounds|memory)|nil map|(closed|nil) channel|concurrent map|are asleep|stack overflow"
@@ -31,11 +41,16 @@ public record CrashReport(
 
     private static final Pattern FATAL = Pattern.compile("\\bFATAL\\b| C \\| |level\"?[=:] ?\"?fatal");
 
+    /** The allocation that fails, and so the thread and the frames, are a matter of chance. Only the kind of memory counts. */
+    private static final Pattern OUT_OF_MEMORY = Pattern.compile(
+            "java\\.lang\\.OutOfMemoryError(: (?!Java heap|GC overhead)[A-Za-z ]*[a-z])?|\\bMemoryError\\b|runtime: out of memory");
+
     private static final Pattern SANITIZER = Pattern.compile("Sanitizer: ");
 
-    /** The numbers that compilers give to lambdas, anonymous classes and copies of functions. */
-    private static final Pattern GENERATED = Pattern.compile("\\$_?\\d+|(?<=\\$Proxy|\\bfn__|\\{closure#|\\)#)\\d+"
-            + "|(?<=\\.func|\\.gowrap|\\.deferwrap)\\d+(\\.\\d+)*|\\.(constprop|isra|part|cold|llvm|lto_priv)\\.\\d+");
+    /** The numbers and addresses that compilers and runtimes give to lambdas, anonymous classes and copies of functions. */
+    private static final Pattern GENERATED = Pattern.compile(
+            "\\$_?\\d+|\\b0x\\p{XDigit}+(?=\\.)|(?<=\\$Proxy|\\bfn__|\\{closure#|\\)#)\\d+"
+                    + "|(?<=\\.func|\\.gowrap|\\.deferwrap)\\d+(\\.\\d+)*|\\.(constprop|isra|part|cold|llvm|lto_priv)\\.\\d+");
 
     private static final Pattern OFFSET = Pattern.compile("\\+0x\\p{XDigit}+");
 
@@ -46,7 +61,7 @@ public record CrashReport(
     }
 
     CrashReport withBefore(List<String> lines) {
-        return new CrashReport(exit, lines, headline, after, frames, from, to);
+        return new CrashReport(exit, lines, headline, after, frames, from, to, standsAlone);
     }
 
     /** All that the process said, as it was logged; empty if it said nothing. */
@@ -61,7 +76,25 @@ public record CrashReport(
                 .collect(Collectors.joining(" | "));
     }
 
-    /** What two occurrences of this crash have in common. */
+    /** Returns whether the runtime raised the error. A program that chooses to crash may have logged its reason before. */
+    static boolean isAccident(String headline) {
+        return RUNTIME_ERROR.matcher(headline).find()
+                && !headline.toLowerCase(Locale.ROOT).contains("assert");
+    }
+
+    /** Returns the part of this report that two occurrences of its crash have in common. */
+    public CrashReport essence() {
+        Matcher memory = OUT_OF_MEMORY.matcher(headline);
+        if (memory.find()) {
+            return new CrashReport("", List.of(), memory.group(), List.of(), List.of(), from, to, true);
+        }
+        return standsAlone
+                ? new CrashReport(
+                        exit, List.of(), headline, frames.isEmpty() ? List.of() : after, frames, from, to, true)
+                : this;
+    }
+
+    /** Returns all of this report as one text, without what differs between processes. */
     public String identity() {
         String words = joined(Masking::of)
                 + (frames.isEmpty() ? Masking.places(headline) : " in " + String.join(" < ", frames))

@@ -107,4 +107,10 @@ final class LastWords {
                 .map(Masking::of)
                 .anyMatch(masked::equals);
     }
+
+    /** Returns whether a logger wrote the line: it has a time or a level. */
+    static boolean isRecord(String line) {
+        return !StackTrace.isIndented(line)
+                && (hasTime(line) || isRoutine(line) || line.matches("\\W?(ERROR|SEVERE)\\b.*"));
+    }
 }

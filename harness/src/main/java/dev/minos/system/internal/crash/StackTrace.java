@@ -227,7 +227,10 @@ final class StackTrace {
                 && !frames.isEmpty()
                 && (Signal.namedIn(log.get(from)).filter(Signal::isAccident).isPresent()
                         || (format.isOfHandler() && messages.size() > 1));
-        return new CrashReport("", List.of(), headline, isExplained ? List.of() : unread(), frames, from, to);
+        boolean standsAlone = !TraceFormat.endsProcess(log.get(from), false)
+                || (!frames.isEmpty() && CrashReport.isAccident(headline));
+        return new CrashReport(
+                "", List.of(), headline, isExplained ? List.of() : unread(), frames, from, to, standsAlone);
     }
 
     /** The lines after the first that the table does not explain. Without frames, the ordinary log ends them. */

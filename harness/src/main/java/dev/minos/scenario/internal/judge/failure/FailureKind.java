@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the same for failures of one kind, in any process; one line. Journals store it
  * @param description one line for the user. It may contain text from a node's log
  * @param mode the violated read mode or guarantee; null for other failures
- * @param releasedKeys the keys that 0.5.0 gave this failure, if they differ. Users' files of known findings have them
+ * @param releasedKeys the keys that earlier releases gave this failure, if they differ. Users' files of known findings have them
  * @param trace the log of a crash, with the lines before it; empty for other failures
  */
 public record FailureKind(
@@ -115,7 +115,8 @@ public record FailureKind(
     public static boolean recurs(String key, List<FailureKind> shown) {
         boolean isContradicted = key.endsWith(STALE) && shown.contains(LOST_WRITES);
         return shown.stream()
-                .anyMatch(other -> other.key.equals(key)
+                .anyMatch(other -> other.key.equals(CrashKey.inAnyBuild(key))
+                        || (CrashKey.of(key).isPresent() && other.releasedKeys.contains(CrashKey.inAnyBuild(key)))
                         || (!isContradicted && isOfOrder(key, other.mode) && isOfOrder(other.key, other.mode)));
     }
 

@@ -8,9 +8,11 @@ import dev.minos.scenario.internal.record.log.LogTemplates;
 import dev.minos.system.LogRules;
 import dev.minos.system.internal.crash.CrashReader;
 import dev.minos.system.internal.crash.CrashReport;
+import dev.minos.system.internal.crash.Interleaving;
 import dev.minos.system.internal.host.NodeOutput;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -32,9 +34,15 @@ record ProcessCrashes(List<LogLine> lines, CrashReader reader) {
         Set<String> crashLines = lines.stream()
                 .filter(line -> rules.isCrash(line.text(), Set.of(), Set.of()))
                 .map(LogLine::plain)
-                .collect(Collectors.toSet());
-        return new ProcessCrashes(
-                lines, new CrashReader(lines.stream().map(LogLine::plain).toList(), crashLines::contains));
+                .collect(Collectors.toCollection(HashSet::new));
+        List<String> log =
+                Interleaving.untangled(lines.stream().map(LogLine::plain).toList(), crashLines::contains);
+        for (int i = 0; i < log.size(); i++) {
+            if (!log.get(i).isEmpty() && crashLines.contains(lines.get(i).plain())) {
+                crashLines.add(log.get(i));
+            }
+        }
+        return new ProcessCrashes(lines, new CrashReader(log, crashLines::contains));
     }
 
     /** The end of the log of the process that the event at this index concerns, or of the last process. */
@@ -60,12 +68,21 @@ record ProcessCrashes(List<LogLine> lines, CrashReader reader) {
         return lines.subList(report.from(), report.to());
     }
 
-    /** The clause with the symptom and the trace of the report. */
+    /** Returns the note of a crash, with the symptom, the message and the trace of its report. */
     Note describing(Clause clause, CrashReport report) {
-        return Effect.STORE_FAILED.of(clause).withSymptom(key(report)).withTrace(trace(report));
+        String released = keyOfWhole(report);
+        String message = LogTemplates.printable(report.essence().message(), WIDTH);
+        return Effect.STORE_FAILED
+                .of(clause)
+                .withSymptom(key(report))
+                .with(new Note.Details(trace(report), message, released.equals(key(report)) ? "" : released, 0, 0));
     }
 
     static String key(CrashReport report) {
+        return keyOfWhole(report.essence());
+    }
+
+    private static String keyOfWhole(CrashReport report) {
         String text = report.identity();
         if (text.length() > LONGEST_KEY) {
             text = LogLine.cut(text, LONGEST_KEY) + " %08x".formatted(text.hashCode());
@@ -82,7 +99,8 @@ record ProcessCrashes(List<LogLine> lines, CrashReader reader) {
         if (!report.before().isEmpty()) {
             List<String> earlier =
                     lines.subList(0, report.to()).stream().map(LogLine::plain).toList();
-            from = Math.min(from, earlier.lastIndexOf(report.before().get(0)));
+            from = Math.min(
+                    from, Math.max(0, earlier.lastIndexOf(report.before().get(0))));
         }
         for (LogLine line : lines.subList(from, report.to())) {
             if (!line.text().isBlank()) {

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The kinds of the failures that no history shows. */
 public final class StoreFailures {
@@ -80,7 +81,17 @@ public final class StoreFailures {
                 key,
                 (isLogged ? "a node logs a crash: " : exit) + text,
                 null,
-                isService ? List.of(other(first.clause().sentence()).key()) : ReleasedKeys.of(clauses),
+                Stream.concat(
+                                (isService
+                                                ? List.of(other(first.clause().sentence())
+                                                        .key())
+                                                : ReleasedKeys.of(clauses))
+                                        .stream(),
+                                occurrences.stream()
+                                        .map(one -> one.details().releasedSymptom())
+                                        .filter(old -> !old.isEmpty())
+                                        .distinct())
+                        .toList(),
                 first.trace());
     }
 
@@ -91,7 +102,7 @@ public final class StoreFailures {
             case CHANGED_KEY -> FailureKind.LOST_WRITES;
             case NO_RECOVERY ->
                 new FailureKind(
-                        Category.NO_RECOVERY, "no-recovery", "the cluster does not recover after its faults", null);
+                        Category.NO_RECOVERY, "no-recovery", "the cluster stops serving, and does not recover", null);
             case STALL ->
                 new FailureKind(Category.STALL, "stall", "the cluster stalls although a majority is connected", null);
             default -> failure.symptom().isEmpty() ? other(failure.sentence()) : ofSymptom(failure.symptom());

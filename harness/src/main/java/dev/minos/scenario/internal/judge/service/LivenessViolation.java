@@ -40,7 +40,9 @@ public record LivenessViolation(Clause reason, long fromNanos, long toNanos, boo
     private Note judged(MachineLoad machine) {
         return metOverload(machine)
                 ? Effect.UNTESTED.of(reason.kind().saying(excuse(machine)))
-                : (wasAsked ? Effect.STORE_FAILED : Effect.UNTESTED).of(reason);
+                : (wasAsked ? Effect.STORE_FAILED : Effect.UNTESTED)
+                        .of(reason)
+                        .with(Note.Details.ofStall(fromNanos, toNanos));
     }
 
     private String excuse(MachineLoad machine) {

@@ -39,8 +39,7 @@ public final class NotesJson {
 
     private static JsonNode writeReason(Note reason) {
         ObjectNode json = ((ObjectNode) RunFiles.fields(reason.clause())).put("symptom", reason.symptom());
-        reason.trace().forEach(json.putArray("trace")::add);
-        return json;
+        return json.setAll((ObjectNode) RunFiles.fields(reason.details()));
     }
 
     static Notes read(JsonNode json) {
@@ -70,7 +69,7 @@ public final class NotesJson {
         Note note = symptom.isEmpty()
                 ? EarlierReleases.note(clause)
                 : Effect.FACT.of(clause).withSymptom(symptom);
-        return note.withTrace(RunFiles.texts(json.path("trace")));
+        return note.with(RunFiles.record(json, Note.Details.class));
     }
 
     /** Only its sentence connects a stored reason with its effect. */

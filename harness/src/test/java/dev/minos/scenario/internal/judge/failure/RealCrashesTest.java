@@ -13,10 +13,13 @@ import dev.minos.system.LogRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -315,5 +318,91 @@ final class RealCrashesTest {
             }
         }
         return StoreFailures.kinds(failures, nodes);
+    }
+
+    private static final String PYTHON_THREAD = """
+            Exception in thread Thread-N (serve):
+            Traceback (most recent call last):
+              File "/usr/lib/python3.11/threading.py", line 975, in run
+                self._target(*self._args, **self._kwargs)
+              File "/srv/store.py", line 9, in serve
+                replicate(index)
+              File "/srv/store.py", line 6, in replicate
+                append(index)
+              File "/srv/store.py", line 3, in append
+                raise ValueError(f"index {index} is beyond the log")
+            ValueError: index N is beyond the log
+            """;
+
+    private static final String JVM_THREAD = """
+            Exception in thread "worker-N" java.lang.AssertionError: index N is beyond the log
+            \tat a.Log.append(Log.java:3)
+            \tat a.Log$$Lambda$N/0x00007f00N0f4b0.get(Unknown Source)
+            \tat a.Server.write(Server.java:17)
+            """;
+
+    private static final List<String> NEIGHBOURS = List.of(
+            "ERROR Pusher - a follower is behind", "12:00:01 ERROR a vote request failed", "INFO: applied 5 entries");
+
+    @Test
+    void interleavedTracebacksAndTheLinesOfOtherThreadsAreOneCrash() throws IOException {
+        FailureKind alone = only(new Output(PYTHON_THREAD.replace("N", "1"), 0));
+        SplittableRandom random = new SplittableRandom(1);
+        for (int trial = 0; trial < 50; trial++) {
+            List<Deque<String>> threads = new ArrayList<>(List.of(new ArrayDeque<>(NEIGHBOURS)));
+            for (int thread = 0; thread <= trial % 3; thread++) {
+                threads.add(new ArrayDeque<>(
+                        PYTHON_THREAD.replace("N", "4" + thread).lines().toList()));
+            }
+            StringBuilder log = new StringBuilder();
+            while (!threads.isEmpty()) {
+                log.append(threads.get(random.nextInt(threads.size())).remove()).append('\n');
+                threads.removeIf(Deque::isEmpty);
+            }
+            assertEquals(List.of(alone), kinds("line", new Output(log.toString(), 0)), log::toString);
+        }
+    }
+
+    @Test
+    void theCrashOfAJvmThreadDependsNeitherOnItsProcessNorOnItsNeighbours() throws IOException {
+        FailureKind alone = only(new Output(JVM_THREAD.replace("N", "1"), 0));
+        String crash = JVM_THREAD.replace("N", "27");
+        String prefix = "Exception in thread \"worker-27\" ";
+        String bare = crash.substring(prefix.length());
+
+        assertEquals(alone, only(new Output(prefix + prefix + bare + bare, 0)));
+        for (String neighbour : NEIGHBOURS) {
+            assertEquals(alone, only(new Output(prefix + neighbour + "\n" + bare, 0)));
+            for (int position = 0; position <= 4; position++) {
+                List<String> lines = new ArrayList<>(crash.lines().toList());
+                lines.add(position, neighbour);
+                assertEquals(alone, only(new Output(String.join("\n", lines) + "\n", 0)), lines::toString);
+            }
+        }
+        assertNotEquals(alone, only(new Output(crash.replace("append", "truncate"), 0)));
+    }
+
+    @Test
+    void aRuntimeErrorOfAnyThreadHasNoReasonInTheLinesBeforeIt() throws IOException {
+        Output crash = Output.of("go-nil/replay");
+        FailureKind afterError = only(new Output(crash.log.stripLeading(), crash.code).after(NEIGHBOURS.get(1) + "\n"));
+
+        assertEquals(only(crash), afterError);
+        assertTrue(
+                afterError
+                        .releasedKeys()
+                        .contains(afterError.key().replace("crashed/", "crashed/# ERROR a vote request failed | ")),
+                afterError.releasedKeys()::toString);
+    }
+
+    @Test
+    void runningOutOfMemoryIsOneCrashWhereverItStrikes() throws IOException {
+        String error = "java.lang.OutOfMemoryError: Java heap space\n";
+        String log = "Exception in thread \"a\" " + error + "\tat a.Log.append(Log.java:3)\n"
+                + NEIGHBOURS.get(0) + "\nException in thread \"b\" " + error
+                + NEIGHBOURS.get(1) + "\n" + error + "\tat a.Server.write(Server.java:17)\n"
+                + "Exception: java.lang.OutOfMemoryError thrown from the UncaughtExceptionHandler in thread \"c\"\n";
+
+        assertNotEquals(only(new Output(log, 0)), only(new Output("java.lang.OutOfMemoryError: Metaspace\n", 0)));
     }
 }

@@ -15,7 +15,7 @@ final class NotesJsonTest {
         Note crash = Effect.STORE_FAILED
                 .of(new Clause(Clause.Kind.EXIT, "n1 crashed", "n1", 2, "panic: nil"))
                 .withSymptom("crashed/nil")
-                .withTrace(List.of("at load"));
+                .with(new Note.Details(List.of("at load"), "panic: nil", "crashed/old", 1, 2));
         Notes notes = Notes.of(
                 crash,
                 Effect.UNTESTED.of(Clause.Kind.TOO_FEW_READS.saying("few reads")),
