@@ -1,8 +1,8 @@
 package dev.minos.scenario;
 
+import dev.minos.scenario.internal.describe.Plural;
 import dev.minos.scenario.internal.record.WriteModeResult;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Acknowledged writes, cas operations and deletes that no node holds at the end of a run. The count is a lower bound:
@@ -46,14 +46,14 @@ public record LostWrites(List<Key> keys, List<WriteModeResult> modes) {
 
     /** For example {@code 41 acknowledged writes lost}. */
     public String headline() {
-        return String.format(Locale.ROOT, "%d acknowledged %s lost", count(), count() == 1 ? "write" : "writes");
+        return Plural.count(count(), "acknowledged write") + " lost";
     }
 
     /** The headline with an example; empty if nothing was lost. */
     public String sentence() {
         return isEmpty()
                 ? ""
-                : headline() + " on " + keys.size() + (keys.size() == 1 ? " key. " : " keys. ")
+                : headline() + " on " + Plural.count(keys.size(), "key") + ". "
                         + keys.get(0).sentence();
     }
 }

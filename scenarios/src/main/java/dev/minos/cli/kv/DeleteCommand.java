@@ -5,6 +5,7 @@ import dev.minos.cli.support.UsageException;
 import dev.minos.kv.client.KvClient;
 import dev.minos.kv.client.Write;
 import dev.minos.kv.client.WriteResult;
+import dev.minos.scenario.internal.describe.Plural;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,7 +60,7 @@ public final class DeleteCommand extends KvSubcommand {
         if (json()) {
             print(object().put("done", true).put("deleted", keys < 0 ? null : Long.valueOf(keys)));
         } else {
-            out().println(keys < 0 ? "removed" : "removed " + keys + (keys == 1 ? " key" : " keys"));
+            out().println(keys < 0 ? "removed" : "removed " + Plural.count(keys, "key"));
         }
         return ExitCode.AS_EXPECTED;
     }

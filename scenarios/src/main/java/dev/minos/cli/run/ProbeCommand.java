@@ -10,6 +10,7 @@ import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.describe.Plural;
 import dev.minos.scenario.internal.judge.failure.CrashScan;
 import dev.minos.scenario.internal.record.Note;
 import dev.minos.scenario.internal.record.RunDirectory;
@@ -175,8 +176,8 @@ public final class ProbeCommand implements Callable<Integer> {
             meter.deleteKeys();
         }
         requireNoCrash(system, directory);
-        terminal.println(file + " matches the store: " + printer.exchanges + " requests, " + printer.warnings
-                + (printer.warnings == 1 ? " warning." : " warnings."));
+        terminal.println(file + " matches the store: " + printer.exchanges + " requests, "
+                + Plural.count(printer.warnings, "warning") + ".");
     }
 
     /** The probe has no record of its operations, so it allows each line that the file allows after one. */

@@ -1,7 +1,9 @@
 package dev.minos.scenario.internal.execute;
 
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.Link;
+import dev.minos.scenario.internal.describe.Plural;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -91,11 +93,11 @@ final class SilentLinks {
                 .orElseThrow();
         return String.format(
                 Locale.ROOT,
-                "After healing, the %s %s%s carried nothing for the last %.1f s of the run.",
-                silent.size() == 1 ? "link" : "links",
+                "After healing, the %s %s%s carried nothing for the last %s of the run.",
+                Plural.noun(silent.size(), "link"),
                 String.join(", ", names),
                 silent.size() > MOST_NAMED ? " and " + (silent.size() - MOST_NAMED) + " more" : "",
-                (sampledNanos - fromNanos) / 1e9);
+                Phrases.seconds(sampledNanos - fromNanos));
     }
 
     private boolean isSilent(Use use) {

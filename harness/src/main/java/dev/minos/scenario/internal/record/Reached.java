@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.record;
 
 import dev.minos.scenario.Condition;
+import dev.minos.scenario.internal.describe.Plural;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,14 +36,13 @@ public record Reached(Map<String, Long> counts, long writesReadBack, Map<String,
         Long rounds = counts.get(ROUND);
         if (rounds != null) {
             long complete = counts.getOrDefault(COMPLETE_ROUND, rounds);
-            parts.add(rounds
-                    + (rounds == 1 ? " round" : " rounds")
-                    + (complete < rounds ? " (" + complete + " with every fault)" : ""));
+            parts.add(
+                    Plural.count(rounds, "round") + (complete < rounds ? " (" + complete + " with every fault)" : ""));
         }
         for (Condition.Kind kind : Condition.Kind.values()) {
             Long count = counts.get(kind.text());
             if (kind == Condition.Kind.WRITE && writesReadBack > 0) {
-                parts.add(writesReadBack + (writesReadBack == 1 ? " write" : " writes") + " read back");
+                parts.add(Plural.count(writesReadBack, "write") + " read back");
             } else if (count != null) {
                 parts.add(kind.counted(count));
             }

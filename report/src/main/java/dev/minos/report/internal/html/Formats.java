@@ -5,6 +5,7 @@ import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import dev.minos.history.Values;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.describe.Plural;
 import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import java.util.Collection;
 import java.util.List;
@@ -130,7 +131,7 @@ public final class Formats {
     }
 
     public static String count(long n, String one) {
-        return count(n) + " " + (n == 1 ? one : one + "s");
+        return Plural.groupedCount(n, one);
     }
 
     public static String duration(long nanos) {

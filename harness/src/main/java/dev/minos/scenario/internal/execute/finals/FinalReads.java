@@ -5,6 +5,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.WorkloadState;
+import dev.minos.scenario.internal.describe.Plural;
 import dev.minos.scenario.internal.describe.WriteOnceKeys;
 import dev.minos.scenario.internal.describe.state.LossProof;
 import dev.minos.scenario.internal.describe.state.OpaqueState;
@@ -96,7 +97,7 @@ record FinalReads(ClientContext context, ClientLog log) {
     /** Keys that Minos had no time for leave only this check open. */
     private static Results durability(ReadBack.Result read, Effect ofWithheld) {
         int count = read.undecided().size();
-        String writes = "the acknowledged writes to " + count + (count == 1 ? " key" : " keys");
+        String writes = "the acknowledged writes to " + Plural.count(count, "key");
         Results undecided = read.isWithheld()
                 ? Results.of(Checks.DURABILITY, ofWithheld, writes + " could not be read back")
                 : Results.of(

@@ -7,6 +7,7 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
+import dev.minos.scenario.internal.describe.Plural;
 import dev.minos.system.internal.spi.Sends;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -53,8 +54,8 @@ final class FurtherSends {
                                 .map(i -> name(history, i) + " after " + causes(history, List.of(i))),
                         Stream.of(others)
                                 .filter(rows -> !rows.isEmpty())
-                                .map(rows -> rows.size() + " earlier " + (rows.size() == 1 ? "change" : "changes")
-                                        + " of the same data after " + causes(history, rows)))
+                                .map(rows -> Plural.count(rows.size(), "earlier change") + " of the same data after "
+                                        + causes(history, rows)))
                 .toList();
         CheckResult noted = lines.isEmpty() ? check : check.withDetail(DETAIL, lines);
         return resent.stream()

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.judge.rule;
 
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Workload;
@@ -112,8 +113,8 @@ final class WorkloadRules {
                 ? Notes.NONE
                 : Notes.remark(String.format(
                         Locale.ROOT,
-                        "The run was stopped after %.1f s, at a violation in %s reads.",
-                        (stop.nanos() - run.observed().begunNanos()) / 1e9,
+                        "The run was stopped after %s, at a violation in %s reads.",
+                        Phrases.seconds(stop.nanos() - run.observed().begunNanos()),
                         stop.mode()));
     }
 }

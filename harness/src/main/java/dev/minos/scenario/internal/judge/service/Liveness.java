@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.judge.service;
 
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.fault.Fault;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Impact;
@@ -138,10 +139,8 @@ public final class Liveness {
                 .orElse(0);
         return nanos == 0
                 ? Notes.NONE
-                : Notes.remark(String.format(
-                        Locale.ROOT,
-                        "Minos' own clients withheld requests for up to %.1f s, which outages and recovery times include.",
-                        nanos / 1e9));
+                : Notes.remark("Minos' own clients withheld requests for up to " + Phrases.seconds(nanos)
+                        + ", which outages and recovery times include.");
     }
 
     private Stream<LivenessViolation> stallOfKeys(List<KeyOutage> outages, Interval owed) {
@@ -271,10 +270,8 @@ public final class Liveness {
                 || stallsIn(gap, faults, from).findAny().isPresent()) {
             return Notes.NONE;
         }
-        String sentence = String.format(
-                Locale.ROOT,
-                "all locks were held for the last %.1f s, and the run ended before they had to expire",
-                (nowNanos - from) / 1e9);
+        String sentence = "all locks were held for the last " + Phrases.seconds(nowNanos - from)
+                + ", and the run ended before they had to expire";
         return Notes.of(Effect.UNTESTED.of(Clause.Kind.STALL.saying(sentence)));
     }
 
@@ -343,11 +340,11 @@ public final class Liveness {
         boolean wasAsked = toNanos - fromNanos - silentNanos > rule.bound().toNanos();
         String sentence = String.format(
                 Locale.ROOT,
-                "%s for %.1f s between %.1f s and %.1f s%s",
+                "%s for %s between %s and %s%s",
                 what,
-                (toNanos - fromNanos) / 1e9,
-                fromNanos / 1e9,
-                toNanos / 1e9,
+                Phrases.seconds(toNanos - fromNanos),
+                Phrases.seconds(fromNanos),
+                Phrases.seconds(toNanos),
                 rule.isAsserted()
                         ? ", although " + rule.promises().condition() + " all the time (allowed: "
                                 + rule.bound().toMillis() / 1e3 + " s)"
@@ -356,9 +353,9 @@ public final class Liveness {
                 ? ""
                 : String.format(
                         Locale.ROOT,
-                        "; %sMinos sent no such request for %.1f s of that time",
+                        "; %sMinos sent no such request for %s of that time",
                         wasAsked || !rule.isAsserted() ? "" : "inconclusive, because ",
-                        silentNanos / 1e9);
+                        Phrases.seconds(silentNanos));
         return new LivenessViolation(Clause.Kind.STALL.saying(sentence + silence), fromNanos, toNanos, wasAsked);
     }
 }

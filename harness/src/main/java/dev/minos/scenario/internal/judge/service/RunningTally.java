@@ -1,10 +1,12 @@
 package dev.minos.scenario.internal.judge.service;
 
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.Injector;
 import dev.minos.history.History;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.describe.Plural;
 import dev.minos.scenario.internal.describe.TrafficKinds;
 import dev.minos.scenario.internal.judge.mode.Vacuity;
 import dev.minos.scenario.internal.record.Notes;
@@ -208,14 +210,13 @@ public final class RunningTally {
                 .reduce(slowestRecoveryNanos, Math::max);
         return String.format(
                 Locale.ROOT,
-                "%d operations, %d %s%s, longest write outage %.1f s%s",
+                "%d operations, %s%s, longest write outage %s%s",
                 traffic.whole().values().stream()
                         .mapToLong(Window.Counts::invocations)
                         .sum(),
-                faults,
-                faults == 1 ? "fault" : "faults",
+                Plural.count(faults, "fault"),
                 withoutTraffic == 0 ? "" : " (" + withoutTraffic + " without traffic)",
-                longestStallNanos / 1e9,
-                slowest == 0 ? "" : String.format(Locale.ROOT, ", recovered within %.1f s", slowest / 1e9));
+                Phrases.seconds(longestStallNanos),
+                slowest == 0 ? "" : ", recovered within " + Phrases.seconds(slowest));
     }
 }
