@@ -7,6 +7,7 @@ import dev.minos.fault.Injection;
 import dev.minos.fault.Injector;
 import dev.minos.fault.Need;
 import dev.minos.fault.internal.support.Trees;
+import dev.minos.fault.internal.support.Waiting;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -34,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -211,9 +211,10 @@ public final class LocalCluster implements AutoCloseable {
         } catch (IOException stays) {
             return;
         }
-        long deadline = System.nanoTime() + TRANSFER_PATIENCE.toNanos();
-        while (!(first.equals(system.cluster().leader()) && system.isReady()) && System.nanoTime() < deadline) {
-            TimeUnit.MILLISECONDS.sleep(50);
+        boolean leads =
+                Waiting.until(() -> first.equals(system.cluster().leader()) && system.isReady(), TRANSFER_PATIENCE);
+        if (!leads && Thread.interrupted()) {
+            throw new InterruptedException();
         }
     }
 

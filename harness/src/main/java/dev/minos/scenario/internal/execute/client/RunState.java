@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.execute.client;
 
+import dev.minos.fault.internal.support.Waiting;
 import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.Load;
 import dev.minos.scenario.internal.judge.service.RunningTally;
@@ -171,9 +172,8 @@ public final class RunState {
 
     /** Whether somebody wants the run to end, or says so in a moment. */
     public boolean interruptedSoon() throws InterruptedException {
-        long deadline = System.nanoTime() + SIGNAL_PATIENCE.toNanos();
-        while (!shared.interrupted && System.nanoTime() < deadline) {
-            Thread.sleep(10);
+        if (!Waiting.until(() -> shared.interrupted, SIGNAL_PATIENCE) && Thread.interrupted()) {
+            throw new InterruptedException();
         }
         return shared.interrupted;
     }
