@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's access to the system and to the history. Belongs to one thread at a time. Minos implements it, and opens
- * and closes its connections.
+ * Gives a client access to the system and to the history. A session belongs to one thread at a time. Minos implements
+ * it, and opens and closes its connections.
  *
  * <p>Recorded arguments and results must be JSON values: null, strings, booleans, numbers, lists, and maps with string
  * keys. Whole numbers come back from the history as {@code Long}. As in Jepsen, the names {@code write} and {@code cas}
@@ -38,36 +38,39 @@ public interface ClientSession {
             }
         }
 
-        /** An operation that is not final. */
+        /** Creates an invocation that is not a final read. */
         public Invocation(String f, @Nullable String key, @Nullable Object argument, @Nullable String mode) {
             this(f, key, argument, mode, false);
         }
 
-        /** A read after the faults and the writes, which models such as {@code counter-final} judge. */
+        /** Returns a read that follows all faults and writes. Models such as {@code counter-final} check such reads. */
         public static Invocation finalRead(@Nullable String key, @Nullable String mode) {
             return new Invocation(Operation.READ, key, null, mode, true);
         }
 
-        /** A request that is one operation. */
+        /** Returns the invocation that records a request as one operation. */
         public static Invocation of(Request request) {
             String key = request instanceof Request.MultiKey ? null : request.key();
             return new Invocation(request.f(), key, request.argument(), request.mode());
         }
     }
 
-    /** The client's number, from 0. The session of set-up and final reads has the number after the last client's. */
+    /**
+     * Returns the client's number, from 0. The session for the set-up and the final reads has the number after the last
+     * client's.
+     */
     int number();
 
-    /** The group of the scenario that the client belongs to. */
+    /** Returns the scenario's client group to which this client belongs. */
     ClientGroup group();
 
-    /** The client's only source of randomness; it is derived from the run's seed. */
+    /** Returns the client's only source of randomness, which is derived from the run's seed. */
     SplittableRandom random();
 
-    /** The node that requests go to. */
+    /** Returns the node to which this session sends its requests. */
     String node();
 
-    /** This session with its requests sent to another node. */
+    /** Returns a view of this session that sends its requests to another node. */
     ClientSession at(String node);
 
     /** Sends a request once and records it as one operation, whose result is {@link Reply#result}. */
@@ -80,14 +83,14 @@ public interface ClientSession {
 
     /**
      * Records one operation that may consist of several requests: its invocation before {@code action} runs, and its
-     * outcome afterwards. The action must return a definite failure only if the operation certainly had no effect. After
-     * an indeterminate outcome the session continues as a new process of the history.
+     * outcome afterwards. The action must return a definite failure only if the operation certainly had no effect.
+     * After an indeterminate outcome the session continues as a new process of the history.
      *
-     * @param result what a successful reply is recorded as
+     * @param result maps a successful reply to the result that is recorded
      */
     Reply record(Invocation invocation, Supplier<Reply> action, Function<Reply, @Nullable Object> result);
 
-    /** A session of the same client that records as a new process. This session stays usable. */
+    /** Returns a session of the same client that records its operations as a new process. This session stays usable. */
     ClientSession newProcess();
 
     /** Waits, but returns early when the clients are told to stop. */

@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum Expectation {
     /** Every history must be linearizable. */
     LINEARIZABLE,
-    /** The same for a guarantee other than linearizability. */
+    /** Every history must satisfy the mode's guarantee, which is not linearizability. */
     KEPT,
     /** A violation must occur; otherwise the scenario has missed its purpose. */
     VIOLATION,

@@ -19,7 +19,7 @@ public record LostWrites(List<Key> keys, List<WriteModeResult> modes) {
         modes = List.copyOf(modes);
     }
 
-    /** Of a system without write modes. */
+    /** Creates the lost writes of a system that has no write modes. */
     public LostWrites(List<Key> keys) {
         this(keys, List.of());
     }
@@ -44,12 +44,12 @@ public record LostWrites(List<Key> keys, List<WriteModeResult> modes) {
         return keys.isEmpty();
     }
 
-    /** For example {@code 41 acknowledged writes lost}. */
+    /** Returns the count as a phrase, such as {@code 41 acknowledged writes lost}. */
     public String headline() {
         return Plural.count(count(), "acknowledged write") + " lost";
     }
 
-    /** The headline with an example; empty if nothing was lost. */
+    /** Returns the {@link #headline} with one lost write as an example, or an empty string if no write was lost. */
     public String sentence() {
         return isEmpty()
                 ? ""

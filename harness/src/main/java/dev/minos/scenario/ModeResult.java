@@ -13,17 +13,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of checking the reads of one mode, together with all operations that change or order the keys; or of
- * another guarantee of the workload.
+ * The result of checking the reads of one mode, together with all operations that change or order the keys, or of
+ * checking another guarantee of the workload.
  *
  * @param violations the counterexamples to linearizability; empty for a checker that does not work key by key
  * @param anomalies what was violated, by name and with evidence, for any workload
  * @param details further facts that the checker reported, by name
  * @param figures the numbers that the checker reported, by name
- * @param measures how far from linearizable they were; null if not measured
+ * @param measures how far the reads were from linearizable; null if not measured
  * @param subject what was checked
  * @param bound whether the mode kept its staleness bound; null if it has none
- * @param claims the checks of what the mode promises whatever is expected of it, such as sequential consistency
+ * @param claims the checks of the mode's own guarantees, such as sequential consistency, which apply regardless of the
+ *     scenario's expectation
  */
 public record ModeResult(
         String mode,
@@ -40,7 +41,7 @@ public record ModeResult(
         Subject subject,
         @Nullable StalenessBound bound,
         List<Check> claims) {
-    /** The detail that names the anomalies found in a mode whose level allows them. */
+    /** The key in {@link #details} for the anomalies that were found but that the mode's level allows. */
     public static final String ALLOWED_ANOMALIES = "allowed";
 
     public ModeResult {
@@ -52,9 +53,9 @@ public record ModeResult(
     }
 
     /**
-     * What was checked.
+     * The reads or the guarantee that a result is about.
      *
-     * @param title how messages name it, such as {@code consistent reads}
+     * @param title the name in messages, such as {@code consistent reads}
      * @param claim the guarantee, as the rest of a sentence that begins with the title
      * @param level the consistency level that was checked; null if the workload has none
      * @param linearizability whether the guarantee is linearizability
@@ -63,15 +64,15 @@ public record ModeResult(
     public record Subject(
             String title, String claim, @Nullable String level, boolean linearizability, boolean nodeLocal) {}
 
-    /** The verdict in terms that fit every workload. */
+    /** Returns the verdict in terms that fit every workload. */
     public Validity validity() {
         return verdict.isGood() ? Validity.VALID : verdict == Word.VIOLATED ? Validity.INVALID : Validity.UNKNOWN;
     }
 
-    /** Three-valued: a run that could not be decided has not passed. */
+    /** The verdict on a mode: good, violated or unknown. An unknown mode has not passed. */
     public enum Word {
         LINEARIZABLE,
-        /** The same for a guarantee other than linearizability. */
+        /** The mode satisfies its guarantee, which is not linearizability. */
         KEPT,
         VIOLATED,
         UNKNOWN;
@@ -86,7 +87,7 @@ public record ModeResult(
     }
 
     /**
-     * How much was checked, how long that took and by which engine.
+     * The size of a check, its duration and the engine that made it.
      *
      * @param violatedKeys how many keys have no linearization; not all of them are shown
      */
@@ -96,7 +97,7 @@ public record ModeResult(
      * A minimal set of operations that has no linearization.
      *
      * @param operations invocation indexes in the history's file
-     * @param roles what each of them does in it
+     * @param roles the role of each operation in the violation, in words
      * @param example what the checker found, for diagrams
      * @param roleTypes the type of each role; empty if unknown
      */
@@ -114,21 +115,27 @@ public record ModeResult(
         }
     }
 
-    /** How old the values were that the reads returned. */
+    /** The number of stale reads, and the age of the values that the reads returned. */
     public record StaleReads(
             long reads, long stale, double p50Millis, double p99Millis, double maxMillis, long maxVersions) {}
 
-    /** Whether its staleness bound is violated. Its violations and anomalies are then those of the bound. */
+    /**
+     * Returns whether the mode violated its staleness bound. Its violations and anomalies are then those of the bound.
+     */
     public boolean violatesBound() {
         return bound != null && bound.status() == StalenessBound.Status.VIOLATED;
     }
 
-    /** Whether its staleness bound or one of its {@link #claims} is violated, which no expectation allows. */
+    /**
+     * Returns whether the mode violated its staleness bound or one of its {@link #claims}, which no expectation allows.
+     */
     public boolean violatesClaim() {
         return violatesBound() || claims.stream().anyMatch(claim -> claim.status() == Check.Status.FAILED);
     }
 
-    /** Whether the expectation is met and no claim is violated; an undecided mode that matters is not. */
+    /**
+     * Returns whether the mode met its expectation and violated no claim. An unknown verdict meets only {@code ANY}.
+     */
     public boolean met() {
         if (violatesClaim()) {
             return false;

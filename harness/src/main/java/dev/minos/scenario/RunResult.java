@@ -19,12 +19,12 @@ public record RunResult(
         return verdict.conclusion();
     }
 
-    /** Why the run has its conclusion. */
+    /** Returns the reason for the run's conclusion. */
     public Cause cause() {
         return verdict.cause();
     }
 
-    /** The verdict in words, which may change between releases. */
+    /** Returns the verdict in words, which may change between releases. */
     public String sentence() {
         return verdict.sentence();
     }
@@ -33,12 +33,12 @@ public record RunResult(
         return verdict.modes();
     }
 
-    /** The number of invoked operations, without the final ones after all faults. */
+    /** Returns the number of invoked operations, without those of the final checks. */
     public long operations() {
         return verdict.recorded().operations();
     }
 
-    /** One for each fault that was active. */
+    /** Returns a window for each fault that was active. */
     public List<Window> windows() {
         return verdict.recorded().windows();
     }
@@ -47,7 +47,7 @@ public record RunResult(
         return verdict.recorded().online();
     }
 
-    /** What the final reads prove lost. */
+    /** Returns the acknowledged writes that the final reads prove to be lost. */
     public LostWrites lostWrites() {
         return verdict.recorded().lostWrites();
     }

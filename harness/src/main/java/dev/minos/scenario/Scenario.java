@@ -27,20 +27,20 @@ import org.jspecify.annotations.Nullable;
  * A test of a replicated store: the workload, the faults and their times, and what is expected of each read mode.
  *
  * @param schedule steps that follow each other, repeated until the time is over; empty when there is a plan
- * @param plan which fault from when to when, once; empty when there is a schedule
+ * @param plan the faults with their start and end times, each injected once; empty when there is a schedule
  * @param until a read mode whose violation ends the faults early; null follows the schedule for the whole time
- * @param stopAt read modes that are checked during the run, the first violation of which ends it; none in most
+ * @param stopAt read modes that are checked during the run, which ends at their first violation; usually empty
  * @param nodeOptions settings of the nodes, as their command-line flags without the dashes
- * @param evidence what the nodes' logs must contain; a run without it has missed its purpose
+ * @param evidence what the nodes' logs must contain; a run whose logs lack it is inconclusive
  * @param seed the random seed, unless overridden; null for any
- * @param reach what must arise in the run as a whole; steps have conditions of their own
+ * @param reach the conditions that must arise in the run as a whole; steps have conditions of their own
  * @param reachWithin how long the run waits for each condition
- * @param generated whether a search drew it: its warm-up waits for writes, its clients add write-once keys, and its faults
- *     may be too brief for a failover
- * @param load the share of their rates at which its clients run; null keeps the rates as they are stated
- * @param holdTo what the store is held to even if it does not promise it, as {@code --hold-to}  names it
+ * @param generated whether a search generated the scenario: its warm-up waits for writes, its clients add write-once
+ *     keys, and its faults may be too brief for a failover
+ * @param load the share of the stated rates at which the clients run; null keeps the rates as they are stated
+ * @param holdTo the promises that the store must keep even if it does not make them, as {@code --hold-to} names them
  * @param rounds how often the plan runs at most; the time of the faults is that of one round
- * @param symptom the failure that it is meant to reproduce, by the key that findings have; null if there is none
+ * @param symptom the failure that the scenario is meant to reproduce, as the key of a finding; null if there is none
  */
 public record Scenario(
         String name,
@@ -63,7 +63,7 @@ public record Scenario(
         Set<String> holdTo,
         int rounds,
         @Nullable String symptom) {
-    /** After the last fault of a plan. */
+    /** The shortest time for which {@link #following(String, Plan)} lets a run continue after its last fault. */
     public static final Duration SHORTEST_END = Duration.ofSeconds(1);
 
     public Scenario {
@@ -86,13 +86,13 @@ public record Scenario(
         nodeOptions = Collections.unmodifiableMap(new LinkedHashMap<>(nodeOptions));
     }
 
-    /** Whether it or one of its steps has a condition of this kind. */
+    /** Returns whether the scenario or one of its steps has a condition of this kind. */
     public boolean asksFor(Condition.Kind kind) {
         return Stream.concat(reach.stream(), schedule.stream().flatMap(step -> step.reach().stream()))
                 .anyMatch(condition -> condition.kind() == kind);
     }
 
-    /** Whether it has any fault. */
+    /** Returns whether the scenario has any fault. */
     public boolean breaks() {
         return !plan.steps().isEmpty() || breaks(schedule);
     }
@@ -102,14 +102,17 @@ public record Scenario(
     }
 
     /**
-     * Whether liveness is checked, that is, whether the cluster makes progress when it could. That needs a client at
-     * every node.
+     * Returns whether liveness is checked, that is, whether the cluster makes progress when it could. The check needs a
+     * client at every node.
      */
     public boolean isLivenessJudged() {
         return !TrafficKinds.owed(this).isEmpty();
     }
 
-    /** What its faults need beside processes and links; the cluster must be given it before its nodes start. */
+    /**
+     * Returns what the faults and triggers need beside processes and links. The cluster must get it before its nodes
+     * start.
+     */
     public Set<Need> needs() {
         return Stream.concat(
                         faults().stream().map(Fault::needs), triggers().stream().map(Trigger::needs))
@@ -117,7 +120,7 @@ public record Scenario(
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The triggers of its plan or schedule. */
+    /** Returns the triggers of the plan or schedule. */
     public List<Trigger> triggers() {
         return Stream.concat(
                         plan.steps().stream().map(Plan.Step::trigger),
@@ -126,17 +129,17 @@ public record Scenario(
                 .toList();
     }
 
-    /** The least time for which its clients run. */
+    /** Returns the shortest time for which the clients run. */
     public Duration length() {
         if (until != null && breaks(schedule)) {
-            // Its time is only a limit: one pass usually shows the stale read.
+            // The scenario's time is only a limit, since one pass through the schedule usually shows the stale read.
             return schedule.stream().map(Step::length).reduce(timing.warmUp().plus(timing.quiet()), Duration::plus);
         }
         Duration faults = timing.time().plus(timing.time().equals(Timing.AS_PLANNED) ? plan.length() : Duration.ZERO);
         return timing.warmUp().plus(faults.plus(timing.quiet()).multipliedBy(rounds));
     }
 
-    /** Every fault that may come, by plan or by schedule. */
+    /** Returns every fault of the plan or schedule. */
     public List<Fault> faults() {
         return Stream.concat(
                         plan.steps().stream().map(Plan.Step::fault),
@@ -146,7 +149,9 @@ public record Scenario(
                 .toList();
     }
 
-    /** On more nodes there are more clients, too, where there was one at every node. */
+    /**
+     * Returns a copy with another number of nodes. A group that had a client at every node still has one at every node.
+     */
     public Scenario withNodes(int number) {
         return ScenarioBuilder.of(this, draft -> {
             draft.nodes = number;
@@ -154,7 +159,10 @@ public record Scenario(
         });
     }
 
-    /** Why a fault can never be injected into this many nodes, without a full stop; null when all can. */
+    /**
+     * Returns why a fault can never be injected on this number of nodes, without a full stop, or null if all faults
+     * can.
+     */
     public @Nullable String misfit() {
         return faults().stream()
                 .map(fault -> FaultLineCheck.problem(fault.line(), nodes))
@@ -168,7 +176,10 @@ public record Scenario(
         return ScenarioBuilder.of(this, draft -> draft.workload = workload.withClients(number));
     }
 
-    /** Another time for its faults. Steps that do not fit any more are left out; at least one fault must remain. */
+    /**
+     * Returns a copy with another time for the faults. Steps that no longer fit are left out; at least one fault must
+     * remain.
+     */
     public Scenario withTime(Duration time) {
         List<Step> fitting = new ArrayList<>();
         Duration length = Duration.ZERO;
@@ -191,7 +202,10 @@ public record Scenario(
         });
     }
 
-    /** The same, checked during the run and stopped at the first violation of a mode that has an expectation. */
+    /**
+     * Returns a copy that is checked during the run, and stops at the first violation of a mode that has an
+     * expectation.
+     */
     public Scenario withStopAtViolation() {
         return stoppingAt(workload.modes().stream()
                 .filter(mode -> expected(mode) != Expectation.ANY)
@@ -199,7 +213,8 @@ public record Scenario(
     }
 
     /**
-     * The same, checked during the run and stopped at the first violation of one of these modes; only for registers.
+     * Returns a copy that is checked during the run, and stops at the first violation of one of these modes. A scenario
+     * whose workload is not one of registers is returned unchanged.
      */
     Scenario stoppingAt(Set<String> modes) {
         Set<String> reads = new TreeSet<>(modes);
@@ -208,16 +223,18 @@ public record Scenario(
     }
 
     /**
-     * The same under another name, with these faults, each once and at its time, in place of its own, and any seed. It
-     * continues after the last of them as long as it does now after the last step of its plan, since some failures show
-     * late.
+     * Returns a copy with another name, this plan in place of its faults, and no fixed seed. Since some failures show
+     * late, the copy runs as long after its last fault as this scenario does, and at least for {@link #SHORTEST_END}.
      */
     public Scenario following(String otherName, Plan faults) {
         Duration after = timing.time().minus(plan.length());
         return following(otherName, faults, after.compareTo(SHORTEST_END) < 0 ? SHORTEST_END : after);
     }
 
-    /** The same, ending this long after the last fault, unless this one ends with its plan. */
+    /**
+     * Returns a copy with another name, this plan in place of its faults, and no fixed seed. The copy ends
+     * {@code after} its last fault, unless this scenario ends with its plan.
+     */
     public Scenario following(String otherName, Plan faults, Duration after) {
         return ScenarioBuilder.of(this, draft -> {
             draft.name = otherName;
@@ -232,24 +249,27 @@ public record Scenario(
         });
     }
 
-    /** The same with this seed; null for any. */
+    /** Returns a copy with this seed; null leaves the seed open. */
     public Scenario withSeed(@Nullable Long other) {
         return ScenarioBuilder.of(this, draft -> draft.seed = other);
     }
 
-    /** Its own seed, or this one where it has none. */
+    /** Returns the scenario's seed, or {@code other} if it has none. */
     public long seedOr(long other) {
         return seed == null ? other : seed;
     }
 
-    /** With another value of an option of the nodes. */
+    /** Returns a copy with one node option set to this value. */
     public Scenario withNodeOption(String option, String value) {
         Map<String, String> options = new LinkedHashMap<>(nodeOptions);
         options.put(option, value);
         return ScenarioBuilder.of(this, draft -> draft.nodeOptions = options);
     }
 
-    /** What must still be specified before it can run, as the end of a sentence; null when it is complete. */
+    /**
+     * Returns what must still be specified before the scenario can run, as the end of a sentence, or null if it is
+     * complete.
+     */
     @Nullable
     public String unsaid() {
         boolean open =

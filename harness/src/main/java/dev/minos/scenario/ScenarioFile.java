@@ -36,7 +36,7 @@ public final class ScenarioFile {
         return ScenarioReader.readRecorded(yaml(file));
     }
 
-    /** The same for Minos' own nodes, which accept only valid node options. */
+    /** Reads a scenario for Minos' own nodes, and rejects node options that they do not accept. */
     public static Scenario readForMinos(Path file) throws IOException {
         YamlMap yaml = yaml(file);
         Scenario scenario = ScenarioReader.read(yaml, ReadMode.STANDARD);

@@ -24,10 +24,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the clients of a scenario do.
  *
- * @param kind what they use the store as
+ * @param kind the type of workload, with its settings
  * @param keys how many keys (counters, sets, locks …) they share
  * @param timeout how long a client waits for a response
- * @param levels by mode, the one of {@link WorkloadKind#levels} that the scenario's {@code expect} names
+ * @param levels by mode, the {@linkplain WorkloadKind#levels consistency level} that the scenario's {@code expect}
+ *     names
  * @param systemModes the read modes that the system declares; {@link ReadMode#STANDARD} until a system is chosen
  * @param maxStaleness by read mode, the staleness bound that the scenario requires
  */
@@ -52,7 +53,7 @@ public record Workload(
         maxStaleness = Collections.unmodifiableMap(new TreeMap<>(maxStaleness));
     }
 
-    /** A workload without levels, for a system with the standard read modes. */
+    /** Creates a workload without levels, for a system with the standard read modes. */
     public Workload(WorkloadKind kind, int keys, Duration timeout, List<ClientGroup> groups) {
         this(kind, keys, timeout, groups, Map.of(), ReadMode.STANDARD, Map.of());
     }
@@ -61,14 +62,17 @@ public record Workload(
         return groups.stream().mapToInt(ClientGroup::clients).sum();
     }
 
-    /** The operations in the mixes of all groups. */
+    /** Returns the operations in the mixes of all groups. */
     public Set<OperationKind> operations() {
         Set<OperationKind> operations = new LinkedHashSet<>();
         groups.forEach(group -> operations.addAll(group.mix().keySet()));
         return operations;
     }
 
-    /** What is checked: the read modes that occur, in the order that the system declares, then the kind's promises. */
+    /**
+     * Returns the modes to check: the read modes in use, in the order that the system declares, then the kind's
+     * promises.
+     */
     public Set<String> modes() {
         Set<String> used = readModes();
         Set<String> modes = new LinkedHashSet<>();
@@ -78,7 +82,7 @@ public record Workload(
         return modes;
     }
 
-    /** The read modes that occur in the mixes. */
+    /** Returns the read modes that occur in the mixes. */
     public Set<String> readModes() {
         return operations().stream()
                 .map(OperationKind::mode)
@@ -86,26 +90,26 @@ public record Workload(
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Whether some client stores values; reads, deletes and watches alone leave the store empty. */
+    /** Returns whether some client stores values. Reads, deletes and watches alone leave the store empty. */
     public boolean hasWriter() {
         return operations().stream().anyMatch(operation -> kind.writes(operation.name()));
     }
 
-    /** The role that the system gives a mode; {@code OTHER} for a promise or a name that it does not declare. */
+    /** Returns the role that the system gives a mode, or {@code OTHER} for a promise or an undeclared name. */
     public ReadMode.Role role(String mode) {
         return kind.promises().contains(mode)
                 ? ReadMode.Role.OTHER
                 : ReadMode.resolve(systemModes, mode).map(ReadMode::role).orElse(ReadMode.Role.OTHER);
     }
 
-    /** The staleness bound of a mode: the scenario's, or else the system's; null if neither has one. */
+    /** Returns the staleness bound of a mode: the scenario's, or else the system's; null if neither has one. */
     public @Nullable Duration stalenessBound(String mode) {
         return maxStaleness.containsKey(mode)
                 ? maxStaleness.get(mode)
                 : ReadMode.named(systemModes, mode).map(ReadMode::maxStaleness).orElse(null);
     }
 
-    /** The system's most consistent read mode, whether or not a mix names it. */
+    /** Returns the system's most consistent read mode, whether or not a mix names it. */
     public String strongestMode() {
         return systemModes.stream()
                 .min(Comparator.comparingInt(mode -> switch (mode.role()) {
@@ -117,7 +121,9 @@ public record Workload(
                 .name();
     }
 
-    /** The system's mode that reads a node's own replica, preferably one that a mix names; null if it has none. */
+    /**
+     * Returns the system's mode that reads a node's own replica, preferably one that a mix names; null if it has none.
+     */
     public @Nullable String nodeLocalMode() {
         return Stream.concat(readModes().stream(), systemModes.stream().map(ReadMode::name))
                 .filter(mode -> role(mode) == ReadMode.Role.NODE_LOCAL)
@@ -125,7 +131,7 @@ public record Workload(
                 .orElse(null);
     }
 
-    /** How messages name what is checked under this mode: {@code strong reads}, or the name of a promise. */
+    /** Returns the name of a mode in messages: {@code strong reads}, for example, or the name of a promise. */
     public String title(String mode) {
         if (kind.promises().contains(mode)) {
             return mode;
@@ -138,27 +144,27 @@ public record Workload(
         return mode + (onlyReads ? " reads" : " operations");
     }
 
-    /** This workload on a system with these read modes. */
+    /** Returns a copy for a system with these read modes. */
     public Workload on(List<ReadMode> modes) {
         return new Workload(kind, keys, timeout, groups, levels, modes, maxStaleness);
     }
 
-    /** This workload with no level named, so that each mode is checked against its claim. */
+    /** Returns a copy without consistency levels, so that each mode is checked against the system's claim. */
     public Workload withoutLevels() {
         return new Workload(kind, keys, timeout, groups, Map.of(), systemModes, maxStaleness);
     }
 
-    /** This workload with other clients. */
+    /** Returns a copy with other client groups. */
     public Workload withGroups(List<ClientGroup> others) {
         return new Workload(kind, keys, timeout, others, levels, systemModes, maxStaleness);
     }
 
-    /** This workload with another time for each response. */
+    /** Returns a copy with another timeout for each response. */
     public Workload withTimeout(Duration other) {
         return new Workload(kind, keys, other, groups, levels, systemModes, maxStaleness);
     }
 
-    /** This workload with other names for its read modes. Operations that become equal add up their weights. */
+    /** Returns a copy with other names for the read modes. The weights of operations that become equal are added up. */
     public Workload withModesRenamed(UnaryOperator<String> rename) {
         List<ClientGroup> renamed = new ArrayList<>();
         for (ClientGroup group : groups) {
@@ -178,14 +184,16 @@ public record Workload(
         return new Workload(kind, keys, timeout, renamed, renamedLevels, systemModes, bounds);
     }
 
-    /** The same for another number of nodes: a group that had a client at each of them has one at each still. */
+    /**
+     * Returns a copy for another number of nodes. A group that had a client at every node still has one at every node.
+     */
     Workload atEvery(int before, int now) {
         return withGroups(groups.stream()
                 .map(group -> group.clients() < before ? group : group.withClients(Math.max(group.clients(), now)))
                 .toList());
     }
 
-    /** The same mix with another number of clients, at least one for each group. */
+    /** Returns a copy with about this many clients in the same proportions, and at least one in each group. */
     Workload withClients(int number) {
         int all = clients();
         List<ClientGroup> scaled = new ArrayList<>();
@@ -195,7 +203,7 @@ public record Workload(
         return withGroups(scaled);
     }
 
-    /** Returns what the system claims for a read mode. */
+    /** Returns the guarantee that the system claims for a read mode. */
     public Guarantee guarantee(String mode) {
         return ReadMode.named(systemModes, mode).map(ReadMode::guarantee).orElse(Guarantee.NONE);
     }

@@ -20,7 +20,7 @@ public interface WorkloadClients {
          */
         Reply perform(OperationKind operation);
 
-        /** Releases what the client holds beside its session. */
+        /** Releases any resources that the client holds beside its session. */
         default void close() {}
     }
 
@@ -31,10 +31,12 @@ public interface WorkloadClients {
     Client client(ClientSession session);
 
     /**
-     * Makes the final reads, after all faults are healed and all clients have stopped. The checker sees what is recorded.
-     * A workload with a {@link WorkloadDefinition#state} needs none: Minos reads that state afterwards.
+     * Makes the final reads, after all faults are healed and all clients have stopped. The checker sees the reads that
+     * are recorded. A workload with a {@link WorkloadDefinition#state} needs no final reads: Minos reads that state
+     * afterwards.
      *
-     * @return liveness failures of the system, a phrase each, such as a read that still fails; any of them fails the run
+     * @return liveness failures of the system, a phrase each, such as a read that still fails; any of them fails the
+     *     run
      */
     default List<String> finish(ClientSession session) throws InterruptedException {
         return List.of();

@@ -20,16 +20,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A workload: a {@link #generator}, {@link #clients} and a {@link #checker}, with what it {@link #needs}. The rest is
- * optional. A builder for one thread, which must not change after {@link WorkloadProvider#define} has returned it.
+ * Defines a workload by a {@link #generator}, {@link #clients}, a {@link #checker} and the capabilities that it
+ * {@link #needs}. The rest is optional. The definition is a builder for one thread, and must not change after
+ * {@link WorkloadProvider#define} has returned it.
  */
 public final class WorkloadDefinition {
-    /** Decides one read mode or guarantee. */
+    /** Checks a history for one read mode or guarantee. */
     @FunctionalInterface
     public interface Checker {
         /**
-         * The result must follow from the arguments and the settings alone, so that {@code minos check} reproduces it.
-         * An exception, or a check that runs far past its timeout, makes the result unknown.
+         * Checks the history. The result must follow from the arguments and the settings alone, so that {@code minos
+         * check} reproduces it. An exception, or a check that runs far past its timeout, makes the result unknown.
          *
          * @param history the whole history, with the operations of all modes, the set-up and the final reads
          */
@@ -69,7 +70,8 @@ public final class WorkloadDefinition {
     BiFunction<History, String, @Nullable String> vacuity;
 
     /**
-     * @param name for {@code workload: {kind: NAME}}; like all names here, of lower-case letters, digits and dashes
+     * @param name the name in {@code workload: {kind: NAME}}; like all names here, it consists of lower-case letters,
+     *     digits and dashes
      * @param description one sentence for {@code minos list workloads}
      */
     public WorkloadDefinition(String name, String description) {
@@ -78,10 +80,10 @@ public final class WorkloadDefinition {
     }
 
     /**
-     * The operations that Minos generates, with the weights of a scenario's {@code mix}. One that runs in a read mode of
-     * the system has the prefix {@code MODE-}, as in {@code MODE-read}.
+     * Sets the operations that Minos generates, with the weights of a scenario's {@code mix}. An operation that runs in
+     * a read mode of the system has the prefix {@code MODE-}, as in {@code MODE-read}.
      *
-     * @param writes those that store values; a scenario needs at least one
+     * @param writes the operations that store values; a scenario needs at least one
      */
     public WorkloadDefinition generator(List<String> writes, List<String> others) {
         this.writes = List.copyOf(writes);
@@ -89,20 +91,23 @@ public final class WorkloadDefinition {
         return this;
     }
 
-    /** Creates the clients of one run, which perform the generated operations and own the run's state. */
+    /** Sets the factory for the clients of one run, which perform the generated operations and own the run's state. */
     public WorkloadDefinition clients(Function<WorkloadRun, WorkloadClients> factory) {
         clients = factory;
         return this;
     }
 
-    /** What the clients have stored, for Minos' final checks. Without it, {@link WorkloadClients#finish} must read. */
+    /**
+     * Sets the factory that tells Minos' final checks what the clients have stored. Without it,
+     * {@link WorkloadClients#finish} must make the final reads.
+     */
     public WorkloadDefinition state(BiFunction<History, Workload, WorkloadState> factory) {
         state = factory;
         return this;
     }
 
     /**
-     * Checks each read mode that the mix uses. It replaces an earlier checker.
+     * Sets the checker for each read mode that the mix uses, and replaces an earlier one.
      *
      * @param claim what is checked, as the rest of a sentence that begins with "strong reads"
      */
@@ -113,14 +118,17 @@ public final class WorkloadDefinition {
         return this;
     }
 
-    /** A {@link #checker} whose valid result is called linearizable. */
+    /** Sets a {@link #checker} whose valid result is reported as linearizable. */
     public WorkloadDefinition linearizable(String claim, Checker checker) {
         checker(claim, checker);
         isLinearizable = true;
         return this;
     }
 
-    /** The {@link #checker} of registers. It also checks during the run, measures staleness and finds lost writes. */
+    /**
+     * Sets the {@link #checker} for registers. Minos then also checks during the run, measures staleness and finds lost
+     * writes.
+     */
     public WorkloadDefinition registers() {
         linearizable(
                 "reads are linearizable",
@@ -131,8 +139,9 @@ public final class WorkloadDefinition {
     }
 
     /**
-     * Declares that its clients send only the requests that Minos defines, whose keys Minos can rename. The episodes of a
-     * search then share a cluster, each with keys of its own. Without this, every episode starts a new cluster.
+     * Declares that the clients send only the requests that Minos defines, whose keys Minos can rename. The episodes of
+     * a search then share a cluster, each with keys of its own. Without this declaration, every episode starts a new
+     * cluster.
      */
     public WorkloadDefinition freshKeys() {
         takesFreshKeys = true;
@@ -145,19 +154,25 @@ public final class WorkloadDefinition {
         return optionalSetting(ValueSize.KEY, null);
     }
 
-    /** Adds a result beside those of the read modes, such as {@code fencing}. Its claim follows its name. */
+    /**
+     * Adds a guarantee that is checked beside the read modes, such as {@code fencing}. In messages, the claim follows
+     * the name.
+     */
     public WorkloadDefinition guarantee(String name, String claim, Checker checker) {
         guarantees.put(name, new Check(claim, checker));
         return this;
     }
 
-    /** What a system must support beyond reads and writes of one key. A system that lacks any of it is not tested. */
+    /**
+     * Sets the capabilities that a system needs beyond reads and writes of one key. A system that lacks one is not
+     * tested.
+     */
     public WorkloadDefinition needs(Capability... capabilities) {
         needs = Set.copyOf(List.of(capabilities));
         return this;
     }
 
-    /** What also suffices, for a system that lacks the {@link #needs}. */
+    /** Sets alternative capabilities, which suffice for a system that lacks the {@link #needs}. */
     public WorkloadDefinition orNeeds(Capability... capabilities) {
         alternative = Set.copyOf(List.of(capabilities));
         return this;
@@ -178,40 +193,49 @@ public final class WorkloadDefinition {
         return this;
     }
 
-    /** A {@link #setting} without a default. Its value is null if the scenario does not give it. */
+    /** Declares a {@link #setting} without a default. Its value is null if the scenario does not give it. */
     public WorkloadDefinition optionalSetting(String key, @Nullable Object value) {
         optionalSettings.add(key);
         return value == null ? this : setting(key, value);
     }
 
-    /** The consistency levels that a scenario's {@code expect} may name; see {@link CheckContext#level}. */
+    /** Sets the consistency levels that a scenario's {@code expect} may name; see {@link CheckContext#level}. */
     public WorkloadDefinition levels(Set<String> names) {
         levels = Set.copyOf(names);
         return this;
     }
 
-    /** Which claims of a read mode require it to pass in a scenario adapted to its system. Default: linearizability. */
+    /**
+     * Sets which claimed guarantees require a read mode to pass in a scenario adapted to its system. Default:
+     * linearizability.
+     */
     public WorkloadDefinition requiredBy(Predicate<Guarantee> claims) {
         requiredBy = claims;
         return this;
     }
 
     /**
-     * Why a history without an anomaly proves nothing about a mode, which makes it unknown; null if it proves something.
-     * The default requires an acknowledged write, and in a read mode a result other than null, zero or empty collections.
+     * Sets the function that says why a history without an anomaly proves nothing about a mode, or returns null if it
+     * proves something. A reason makes the mode unknown. The default requires an acknowledged write, and in a read mode
+     * a result other than null, zero or empty collections.
      */
     public WorkloadDefinition vacuity(BiFunction<History, String, @Nullable String> reason) {
         vacuity = reason;
         return this;
     }
 
-    /** What the clients should have encountered during the faults and did not, which makes the run unknown; or null. */
+    /**
+     * Sets the function that says what the clients should have encountered during the faults and did not, or returns
+     * null if nothing is missing. A reason makes the run unknown.
+     */
     public WorkloadDefinition untested(BiFunction<History, List<Window>, @Nullable String> reason) {
         untested = reason;
         return this;
     }
 
-    /** A sentence that is appended to the verdict of a run; empty for none. */
+    /**
+     * Sets the function whose sentence is appended to the verdict of a run. It returns an empty string for no remark.
+     */
     public WorkloadDefinition remark(Function<History, String> sentence) {
         remark = sentence;
         return this;

@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A workload with its settings, as a scenario holds it and a run queries it. Its {@link WorkloadDefinition} explains each
- * property. A run has one result for each read mode in its mix, and one for each of the workload's {@link #promises}.
- * Both are called modes. Immutable, and equal to another of the same name and settings.
+ * A workload with its settings, as a scenario holds it and a run queries it. Its {@link WorkloadDefinition} explains
+ * each property. A run has one result for each read mode in its mix, and one for each of the workload's
+ * {@link #promises}. Both are called modes. Instances are immutable, and equal if their names and settings are.
  */
 public final class WorkloadKind {
     private static final String MODAL = "MODE-";
@@ -45,7 +45,7 @@ public final class WorkloadKind {
     }
 
     /**
-     * The workload of a provider with its default settings.
+     * Returns the workload of a provider with its default settings.
      *
      * @throws IllegalArgumentException if the definition lacks a generator, clients or a checker
      */
@@ -53,7 +53,7 @@ public final class WorkloadKind {
         return new WorkloadKind(provider, YamlMap.parse("settings", "{}"));
     }
 
-    /** This workload with the settings of a scenario file. */
+    /** Returns a copy with the settings of a scenario file. */
     public WorkloadKind with(YamlMap workload) {
         return new WorkloadKind(provider, workload);
     }
@@ -75,7 +75,7 @@ public final class WorkloadKind {
         return definition.readModes == null ? null : modal + ", or its checker would never run";
     }
 
-    /** The name in scenario files and {@code run.json}. */
+    /** Returns the workload's name in scenario files and {@code run.json}. */
     public String word() {
         return definition.name;
     }
@@ -88,12 +88,15 @@ public final class WorkloadKind {
         return Stream.concat(definition.writes.stream(), definition.others.stream());
     }
 
-    /** The operations that a scenario's {@code mix} names as they are, such as {@code transfer}. */
+    /** Returns the operations that a scenario's {@code mix} names as they are, such as {@code transfer}. */
     public Set<String> operations() {
         return declared().filter(name -> !name.startsWith(MODAL)).collect(toUnmodifiableSet());
     }
 
-    /** The operations that run in a read mode. A mix names them {@code MODE-NAME}, such as {@code strongest-read}. */
+    /**
+     * Returns the operations that run in a read mode. A mix names them {@code MODE-NAME}, such as
+     * {@code strongest-read}.
+     */
     public Set<String> modalOperations() {
         return declared()
                 .filter(name -> name.startsWith(MODAL))
@@ -101,7 +104,10 @@ public final class WorkloadKind {
                 .collect(toUnmodifiableSet());
     }
 
-    /** Whether an operation stores values. A write with a mode may be recorded under other names, as in {@code bank}. */
+    /**
+     * Returns whether an operation stores values. A write with a mode may be recorded under other names, as in
+     * {@code bank}.
+     */
     public boolean writes(String operation) {
         if (definition.writes.stream().noneMatch(name -> name.startsWith(MODAL))) {
             return definition.writes.contains(operation);
@@ -111,7 +117,7 @@ public final class WorkloadKind {
                 && !definition.others.contains(MODAL + operation);
     }
 
-    /** Why one client cannot perform all of these operations, as a sentence; null if it can. */
+    /** Returns why one client cannot perform all of these operations, as a sentence, or null if it can. */
     public @Nullable String conflict(Set<OperationKind> mix) {
         return needs().contains(Capability.WATCH) && mix.contains(OperationKind.of("watch")) && mix.size() > 1
                 ? "A client that watches cannot have other operations."
@@ -122,7 +128,7 @@ public final class WorkloadKind {
         return requireNonNull(definition.clients).apply(run);
     }
 
-    /** What the clients of this history have stored; null if the workload makes its own final reads. */
+    /** Returns what the clients of this history have stored, or null if the workload makes its own final reads. */
     public @Nullable WorkloadState state(History history, Workload workload) {
         return definition.state.apply(history, workload);
     }
@@ -131,7 +137,10 @@ public final class WorkloadKind {
         return definition.needs;
     }
 
-    /** What one operation needs in addition. It is left out of the mix for a system that lacks any of it. */
+    /**
+     * Returns the further capabilities that one operation needs. The operation is left out of the mix for a system that
+     * lacks one.
+     */
     public Set<Capability> needs(OperationKind operation) {
         if (operation.is("cas") || operation.name().equals("racing-cas")) {
             return Set.of(Capability.CAS);
@@ -139,20 +148,23 @@ public final class WorkloadKind {
         return operation.is("delete") ? Set.of(Capability.DELETE) : Set.of();
     }
 
-    /** What a system with these capabilities lacks; empty if it can be tested. */
+    /** Returns the needed capabilities that a system does not offer; empty if the system can be tested. */
     public Set<Capability> missing(Set<Capability> offered) {
         return definition.alternative != null && offered.containsAll(definition.alternative)
                 ? Set.of()
                 : needs().stream().filter(needed -> !offered.contains(needed)).collect(toUnmodifiableSet());
     }
 
-    /** Whether its requests rely on one log of all changes, which a cluster of several Raft groups does not have. */
+    /**
+     * Returns whether the requests rely on one log of all changes, which a cluster of several Raft groups does not
+     * have.
+     */
     public boolean needsOneLog() {
         return Stream.of(Capability.RANGE, Capability.WATCH, Capability.TRANSACTIONS)
                 .anyMatch(needs()::contains);
     }
 
-    /** The settings with their current values, as a scenario file writes them under {@code workload}. */
+    /** Returns the settings with their current values, as a scenario file writes them under {@code workload}. */
     public Map<String, String> settings() {
         Map<String, String> all = new HashMap<>(definition.settings);
         if (valueSize.pads()) {
@@ -161,19 +173,19 @@ public final class WorkloadKind {
         return Map.copyOf(all);
     }
 
-    /** The keys that a scenario file may give. */
+    /** Returns the keys that a scenario file may give. */
     public List<String> settingKeys() {
         Set<String> keys = new TreeSet<>(definition.settings.keySet());
         keys.addAll(definition.optionalSettings);
         return List.copyOf(keys);
     }
 
-    /** The size to which Minos pads its values. */
+    /** Returns the size to which Minos pads the workload's values. */
     public ValueSize valueSize() {
         return valueSize;
     }
 
-    /** The values that a search draws for its own keys; only built-in workloads declare any. */
+    /** Returns the ranges from which a search draws the workload's settings. Only built-in workloads declare any. */
     public List<Range> ranges() {
         return provider instanceof Range.Declared declared ? declared.ranges() : List.of();
     }
@@ -182,7 +194,9 @@ public final class WorkloadKind {
         return checkOf(context.mode()).checker().check(history, context);
     }
 
-    /** The guarantee of a mode, as the rest of a sentence that begins with "strong reads" or the promise's name. */
+    /**
+     * Returns the guarantee of a mode, as the rest of a sentence that begins with "strong reads" or the promise's name.
+     */
     public String claim(String mode) {
         return checkOf(mode).claim();
     }
@@ -195,7 +209,7 @@ public final class WorkloadKind {
                         () -> definition.guarantees.values().iterator().next()));
     }
 
-    /** The names of guarantees that are checked beside the read modes, such as {@code fencing}. */
+    /** Returns the names of guarantees that are checked beside the read modes, such as {@code fencing}. */
     public Set<String> promises() {
         return Set.copyOf(definition.guarantees.keySet());
     }
@@ -208,14 +222,16 @@ public final class WorkloadKind {
         return definition.requiredBy.test(claim);
     }
 
-    /** The word for a valid result: {@code KEPT}, or {@code LINEARIZABLE} if that is what the checker proves. */
+    /**
+     * Returns the word for a valid result: {@code KEPT}, or {@code LINEARIZABLE} if that is what the checker proves.
+     */
     public ModeResult.Word good(String mode) {
         return definition.isLinearizable && !promises().contains(mode)
                 ? ModeResult.Word.LINEARIZABLE
                 : ModeResult.Word.KEPT;
     }
 
-    /** Why a history proves nothing about a mode; null if it proves something. */
+    /** Returns why a history proves nothing about a mode, or null if it proves something. */
     public @Nullable String vacuity(History history, String mode) {
         if (definition.vacuity != null) {
             return definition.vacuity.apply(history, mode);
@@ -236,7 +252,7 @@ public final class WorkloadKind {
         return definition.remark.apply(history);
     }
 
-    /** Whether the history is one of linearizable registers, which the online check and the measures understand. */
+    /** Returns whether the workload uses linearizable registers, which the online check and the measures understand. */
     public boolean isOfRegisters() {
         return definition.isOfRegisters;
     }

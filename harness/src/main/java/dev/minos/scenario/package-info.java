@@ -1,9 +1,9 @@
 /**
- * Workloads, fault schedules, the runner and its expectations.
+ * Describes scenarios and their workloads, runs them, and judges the results.
  *
- * <p>A {@link dev.minos.scenario.Scenario} is read from YAML; {@code ScenarioRun} carries one out: {@code RunExecution}
- * runs and breaks the cluster, {@code Judge} decides what its history shows, and {@code Verdicts} whether that is what
- * the scenario expects. Start at {@code ScenarioRun}.
+ * <p>A {@link dev.minos.scenario.Scenario} is read from YAML, and {@code ScenarioRun} carries it out.
+ * {@code RunExecution} runs the cluster and injects the faults, {@code Judge} checks the history, and {@code Verdicts}
+ * compares the results with what the scenario expects. Start at {@code ScenarioRun}.
  */
 @NullMarked
 package dev.minos.scenario;

@@ -45,7 +45,7 @@ public record LogRules(List<Pattern> crashes, List<Allowed> allowed, List<Patter
         this(crashes, allowed, List.of());
     }
 
-    /** The same with these patterns for snapshots, which the trigger {@code snapshot} needs. */
+    /** Returns a copy with these patterns for snapshots, which the trigger {@code snapshot} needs. */
     public LogRules withSnapshots(List<Pattern> patterns) {
         return new LogRules(crashes, allowed, patterns);
     }
@@ -56,7 +56,7 @@ public record LogRules(List<Pattern> crashes, List<Allowed> allowed, List<Patter
         return new LogRules(TraceFormat.crashLines(), List.of());
     }
 
-    /** The same with further rules. */
+    /** Returns a copy with further patterns for crashes, and further allowed lines. */
     public LogRules with(List<Pattern> moreCrashes, List<Allowed> moreAllowed) {
         List<Pattern> patterns = new ArrayList<>(crashes);
         patterns.addAll(moreCrashes);

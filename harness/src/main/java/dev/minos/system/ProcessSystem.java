@@ -87,7 +87,10 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
         prepare(node, onExit -> newProcess(node, command, environment, onExit));
     }
 
-    /** The same for a node that is more than one command; the function gets the listener for the node's exits. */
+    /**
+     * Prepares the process of a node that is more than one command. The function gets the listener for the node's
+     * exits.
+     */
     protected final void prepare(String node, Function<Consumer<NodeProcess.Exit>, NodeProcess> process) {
         NodeProcess made = process.apply(this::ended);
         made.lives().joinsWhile(() -> isJoining(node));

@@ -6,39 +6,42 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's request to a store. A null value is an absent key. The records in here are the standard requests; a
+ * A client's request to a store. A null value stands for an absent key. The nested records are the standard requests; a
  * workload and a system may agree on further ones, and name a {@link Capability} for them.
  */
 public interface Request {
-    /** The key, or the first of several. */
+    /** Returns the key, or the first of several. */
     String key();
 
-    /** Every key that the request touches. */
+    /** Returns every key that the request touches. */
     default List<String> keys() {
         return List.of(key());
     }
 
-    /** What the history records as the argument: a JSON value, or null. */
+    /** Returns the argument that the history records: a JSON value, or null. */
     default @Nullable Object argument() {
         return null;
     }
 
-    /** The name of the read mode that the request runs in; null if it has none. */
+    /** Returns the name of the request's read mode, or null if it has none. */
     default @Nullable String mode() {
         return null;
     }
 
-    /** The operation's name in a history. */
+    /** Returns the operation's name in a history. */
     String f();
 
-    /** Whether the store changes; such a request must never be sent twice, unless it is to happen {@link Once}. */
+    /**
+     * Returns whether the request changes the store. Such a request must never be sent twice, unless it is wrapped in
+     * {@link Once}.
+     */
     default boolean changes() {
         return true;
     }
 
     /** A request that touches several keys. The history records no key for it, so its argument should name them. */
     interface MultiKey extends Request {
-        /** At least one key. */
+        /** Returns the keys that the request touches, of which there is at least one. */
         @Override
         List<String> keys();
 
@@ -61,7 +64,7 @@ public interface Request {
         }
     }
 
-    /** Sets the key, whatever it was. */
+    /** Sets the key, regardless of its current value. */
     record Write(String key, String value) implements Request {
         @Override
         public String f() {
@@ -74,7 +77,7 @@ public interface Request {
         }
     }
 
-    /** Makes the key absent, whatever it was. */
+    /** Deletes the key, regardless of its current value. */
     record Delete(String key) implements Request {
         @Override
         public String f() {
@@ -82,7 +85,7 @@ public interface Request {
         }
     }
 
-    /** Sets the key if it has the expected value; null creates it if it is absent. */
+    /** Sets the key if it has the expected value; an expected value of null requires the key to be absent. */
     record Cas(String key, @Nullable String expected, String value) implements Request {
         @Override
         public String f() {
@@ -95,7 +98,10 @@ public interface Request {
         }
     }
 
-    /** A range scan: keys that begin with {@code key}, in order, after {@code after} (null: from the first). */
+    /**
+     * Scans up to {@code limit} keys with the prefix {@code key} in order, starting after {@code after}, or at the
+     * first if that is null.
+     */
     record Page(String key, @Nullable String after, int limit, String mode) implements Request {
         @Override
         public String f() {

@@ -41,7 +41,7 @@ public record Rig(
         return new Rig(needs, packets ? Wiring.Kind.NAMESPACE : Wiring.Kind.PROXY, null, null);
     }
 
-    /** The same with a packet network, whose traffic is optionally captured in a file. */
+    /** Returns a copy with a packet network, whose traffic is captured in {@code file} unless that is null. */
     public Rig withPackets(@Nullable Path file) {
         return new Rig(needs, Wiring.Kind.NAMESPACE, file, null);
     }

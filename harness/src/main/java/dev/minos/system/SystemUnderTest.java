@@ -9,17 +9,20 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A running store as the testbed sees it: nodes to break, clients to drive it. Safe for use by many threads. */
+/**
+ * A cluster as the testbed sees it: nodes that faults can hit, and clients that send requests. Implementations are
+ * thread-safe.
+ */
 public interface SystemUnderTest extends AutoCloseable {
-    /** What it is called in reports. */
+    /** Returns the system's name in reports. */
     String name();
 
-    /** How its nodes are joined: {@code proxy} or {@code namespace}. */
+    /** Returns how the nodes are connected: {@code proxy} or {@code namespace}. */
     String networkKind();
 
     /**
-     * Whether its owner runs it, and may take it down at any time. In a scenario without faults, its outages are then
-     * reported, but are no failure of the store.
+     * Returns whether the cluster's owner runs it, and so may take it down at any time. In a scenario without faults,
+     * its outages are then reported, but are no failure of the store.
      */
     default boolean isExternal() {
         return false;
@@ -27,27 +30,33 @@ public interface SystemUnderTest extends AutoCloseable {
 
     List<String> nodes();
 
-    /** The nodes that take part, or should: all but spare ones that have not been added yet. */
+    /** Returns the nodes that take part, or should. These are all but the spare nodes that have not been added yet. */
     default List<String> members() {
         return nodes();
     }
 
-    /** The nodes of which a majority must be up and connected: neither learners nor spare nodes. */
+    /** Returns the nodes of which a majority must be up and connected. Learners and spare nodes are left out. */
     default List<String> voters() {
         return nodes();
     }
 
-    /** Its read modes, strongest first. If a {@link SystemFactory} made it, the factory's declaration applies. */
+    /**
+     * Returns the read modes, strongest first. If a {@link SystemFactory} made the system, the factory's declaration
+     * applies.
+     */
     default List<ReadMode> readModes() {
         return ReadMode.STANDARD;
     }
 
-    /** What it supports beyond reads and writes. If a {@link SystemFactory} made it, the factory's declaration applies. */
+    /**
+     * Returns what the system supports beyond reads and writes. If a {@link SystemFactory} made it, the factory's
+     * declaration applies.
+     */
     default Set<Capability> capabilities() {
         return Capability.STANDARD;
     }
 
-    /** Whether every node serves its node-local read mode, so that replicas can be compared. */
+    /** Returns whether every node serves its node-local read mode, so that replicas can be compared. */
     default boolean showsReplicas() {
         return false;
     }
@@ -55,44 +64,44 @@ public interface SystemUnderTest extends AutoCloseable {
     /** Starts every node and waits until a leader serves. Stops all nodes if that fails. */
     void start(Duration patience) throws IOException, InterruptedException;
 
-    /** Whether every node serves and all name the same leader. */
+    /** Returns whether every node serves and all name the same leader. */
     boolean isReady();
 
-    /** The status of every node, as text. */
+    /** Returns the status of every node, as text. */
     String states();
 
-    /** Processes that exited unexpectedly. */
+    /** Returns the exits of processes that ended unexpectedly. */
     List<NodeProcess.Exit> crashes();
 
     /** Copies the nodes' logs into the run's directory, unless they are there already. */
     default void fetchLogs() throws IOException {}
 
     /**
-     * Why the testbed has lost contact with its nodes, which implies nothing about their state; null while it has
-     * contact.
+     * Returns why the testbed has lost contact with the nodes, or null while it has contact. A loss implies nothing
+     * about their state.
      */
     default @Nullable String loss() {
         return null;
     }
 
-    /** The responses to its clients so far that its description does not explain, the most frequent first. */
+    /** Returns the responses so far that the system's description does not explain, the most frequent first. */
     default List<UnexplainedResponses> unexplained() {
         return List.of();
     }
 
-    /** Which lines of the nodes' logs indicate a crash. */
+    /** Returns the rules for which lines of the nodes' logs indicate a crash. */
     default LogRules logRules() {
         return LogRules.general();
     }
 
-    /** The cluster as the fault injector sees it. */
+    /** Returns the cluster as the fault injector sees it. */
     Cluster cluster();
 
-    /** A client of this node, with this timeout for a response. */
+    /** Creates a client of this node, with this timeout for a response. */
     SystemClient client(String node, Duration timeout);
 
     /**
-     * The changes of keys with a prefix as this node streams them.
+     * Opens this node's stream of changes to the keys with a prefix.
      *
      * @param cursor the position after which to resume; {@code 0} for everything that is retained
      */
@@ -100,7 +109,7 @@ public interface SystemUnderTest extends AutoCloseable {
         throw new IOException(name() + " does not support watches");
     }
 
-    /** How many of the latest changes every node must be able to deliver to a watcher; 0 if unknown. */
+    /** Returns how many of the latest changes every node must be able to deliver to a watcher; 0 if unknown. */
     default long watchHistory() {
         return 0;
     }
@@ -108,7 +117,7 @@ public interface SystemUnderTest extends AutoCloseable {
     /** Queries a node's status. */
     NodeStatus status(String node) throws IOException;
 
-    /** Stops every node; bounded, and safe to call at any time. */
+    /** Stops every node within a bounded time. It is safe to call at any time. */
     @Override
     void close() throws IOException;
 }

@@ -1,5 +1,5 @@
 /**
- * The system under test, as the testbed sees it: its nodes, their leader, and what their responses mean.
+ * Defines the contract of a system under test: its nodes, their leader, its requests and the meaning of its responses.
  *
  * <p>Start at {@link dev.minos.system.SystemUnderTest}; a {@link dev.minos.system.SystemFactory} declares a system and
  * makes its clusters, usually as a {@link dev.minos.system.ProcessSystem}.

@@ -1,7 +1,7 @@
 /**
- * YAML files that users write: every error is reported with file, line and what was expected.
+ * Reads the YAML files that users write, and reports every error with its file, its line and what was expected.
  *
- * <p>Independent of the files' content; scenario files and system files are read with it.
+ * <p>The package knows nothing about the files' content. Scenario files and system files are read with it.
  */
 @NullMarked
 package dev.minos.yaml;

@@ -63,7 +63,10 @@ public final class ComparisonPage {
         return write(before, after, line -> {});
     }
 
-    /** The same, and {@code told} receives the page's conclusion, line by line. */
+    /**
+     * Writes {@code comparison.html} as {@link #write(Path, Path)} does, and passes the page's conclusion to
+     * {@code told}, line by line.
+     */
     public static Path write(Path before, Path after, Consumer<String> told) throws IOException {
         Path target = after.toRealPath();
         Map<String, String> names = new HashMap<>();

@@ -40,13 +40,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serves all runs to the browser, on loopback only. No file is ever replaced, and deleting needs the token of a page
- * that this server has made; a request under another host's name is rejected, so that no foreign page can reach
- * it by a name of its own. Thread-safe.
+ * that this server has made. A request with another host name is rejected, so that no foreign page can reach the server
+ * through a name of its own. The class is thread-safe.
  */
 public final class RunsServer implements AutoCloseable {
     private static final Set<String> PAGES = Set.of(ReportPage.FILE, ComparisonPage.FILE, MessagesSection.FILE);
     private static final String ZIP = ".zip";
-    /** Behind its last operation a run is judged, a minute for each mode at most. */
+    /**
+     * How long after its last write a run without a verdict counts as in progress. Checking it takes up to a minute for
+     * each mode.
+     */
     private static final Duration STILL_WRITTEN = Duration.ofMinutes(5);
 
     private final Path root;
@@ -72,7 +75,7 @@ public final class RunsServer implements AutoCloseable {
         return start(root, port, directory -> Optional.empty());
     }
 
-    /** The same with the searches that this function recognises. Not API. */
+    /** Serves the runs below this directory, and the searches that the function recognises. This method is not API. */
     public static RunsServer start(Path root, int port, Function<Path, Optional<ListedSearch>> searches)
             throws IOException {
         return new RunsServer(root.toRealPath(), port, searches);
@@ -129,7 +132,8 @@ public final class RunsServer implements AutoCloseable {
                 Loopback.sendHtml(exchange, html(directory));
                 return;
             }
-            // A stored page may tell of files that are gone, and the times of a copy say nothing about its age.
+            // A stored page is never replaced: it may show files that are gone, and the timestamps of a copy do not
+            // tell its age.
             if (!Files.exists(directory.resolve(ReportPage.FILE))) {
                 Page.write(directory.resolve(ReportPage.FILE), html(directory));
             }
@@ -157,7 +161,7 @@ public final class RunsServer implements AutoCloseable {
         return ReportPage.html(directory);
     }
 
-    /** Everything of a run in one file, made while it is sent. */
+    /** Streams all files of a run as one zip file. */
     private static void zip(HttpServerExchange exchange, Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             throw new NoSuchFileException(directory.toString());
@@ -167,7 +171,7 @@ public final class RunsServer implements AutoCloseable {
         exchange.getResponseHeaders().put(Headers.CONTENT_DISPOSITION, "attachment; filename=\"" + name + ".zip\"");
         try (ZipOutputStream zip = new ZipOutputStream(exchange.getOutputStream());
                 Stream<Path> files = Files.walk(directory)) {
-            // Links are not followed: one that leads out of the run would take along what it leads to.
+            // Links are not followed, because one that leads out of the run would add its target to the zip file.
             for (Path file : files.filter(f -> Files.isRegularFile(f, LinkOption.NOFOLLOW_LINKS))
                     .sorted()
                     .toList()) {
@@ -178,7 +182,7 @@ public final class RunsServer implements AutoCloseable {
         }
     }
 
-    /** The file that a request names: whatever links and dots it contains, it lies below the root. */
+    /** Returns the file that a request names. It must lie below the root, whatever links and dots the path contains. */
     private Path inside(String path) throws IOException {
         if (path.indexOf('\0') >= 0) {
             throw new NoSuchFileException(path);
@@ -219,7 +223,7 @@ public final class RunsServer implements AutoCloseable {
         return Page.still("Files – Minos", main);
     }
 
-    /** Relative to the root, with slashes. */
+    /** Returns the file's path relative to the root, with slashes. */
     private String path(Path file) {
         return root.relativize(file).toString().replace('\\', '/');
     }
@@ -278,7 +282,7 @@ public final class RunsServer implements AutoCloseable {
         return value == null ? null : value.getValue();
     }
 
-    /** Whether the search is running, or the run or a scenario of the suite is. */
+    /** Returns whether the search, run or suite in this directory is still in progress. */
     private boolean isWritten(Path directory) throws IOException {
         Optional<ListedSearch> search = searches.apply(directory);
         if (search.isPresent()) {

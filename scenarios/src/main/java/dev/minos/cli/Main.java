@@ -39,7 +39,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description = "Inject faults into a replicated key-value store and check what its clients observed.",
         synopsisSubcommandLabel = "COMMAND")
 public final class Main implements Runnable {
-    /** These commands of {@code kv} have no shutdown hook that sends a request. */
+    /**
+     * The subcommands of {@code kv} that have no shutdown hook that sends a request, so their HTTP client can be
+     * stopped early.
+     */
     private static final Set<String> ONE_REQUEST = Set.of("get", "put", "delete", "cas");
 
     @Spec
@@ -61,7 +64,7 @@ public final class Main implements Runnable {
         try {
             executeAndExit(arguments);
         } catch (LinkageError | VirtualMachineError e) {
-            // Failure may be among the classes that cannot be loaded.
+            // The class Failure is not used here, because it may be among the classes that cannot be loaded.
             System.err.println("minos: Java cannot start Minos; check its jars and memory: " + e);
             System.exit(ExitCode.TESTBED);
         }
@@ -71,11 +74,12 @@ public final class Main implements Runnable {
         CommandLogging.install();
         // Picocli would open every jar in search of Groovy, which takes a fifth of a short command's time.
         System.setProperty("picocli.disable.closures", "true");
-        // Numbers are read by programs, too.
+        // Numbers are formatted the same in every locale, because programs read them too.
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-        // The manifest has been read already, whereas picocli's model takes longer to build than the rest of the start.
+        // Print the version from the manifest, which is read already. Building picocli's model takes longer than the
+        // rest of the start.
         String version = Main.class.getPackage().getImplementationVersion();
         if (version != null && List.of(arguments).equals(List.of("--version"))) {
             out.println("minos " + version);
@@ -89,8 +93,8 @@ public final class Main implements Runnable {
     }
 
     /**
-     * The JVM waits 300 ms at its exit for a thread in a system call. The JDK's HTTP client has one, and before Java 21 only
-     * an interrupt ends it.
+     * Interrupts the selector threads of the JDK's HTTP clients. At its exit, the JVM waits 300 ms for a thread in a
+     * system call, and before Java 21 only an interrupt ends these threads.
      */
     private static void stopHttpClients() {
         Thread[] threads = new Thread[Thread.activeCount()];
@@ -110,7 +114,7 @@ public final class Main implements Runnable {
                     ? parseAndExecute(out, err, typed)
                     : CheckCommand.withDefaults(histories, out, err);
         } catch (Exception | Error e) {
-            // The JVM's own exit code for this would be 1, and 1 says that consistency was violated.
+            // The JVM's own exit code for an uncaught exception is 1, which in Minos means a consistency violation.
             code = failed(e, err);
         }
         out.flush();
@@ -118,7 +122,10 @@ public final class Main implements Runnable {
         return code;
     }
 
-    /** The paths of a check without options; otherwise empty. Picocli would take half the time of a short one. */
+    /**
+     * Returns the paths of a {@code check} command without options, or else none. Such a command bypasses picocli,
+     * which would take half the time of a short check.
+     */
     private static List<Path> onlyHistories(String... typed) {
         List<Path> paths = new ArrayList<>();
         for (int i = 1; i < typed.length && typed[0].equals("check"); i++) {
@@ -144,7 +151,7 @@ public final class Main implements Runnable {
                 .setOut(out)
                 .setErr(err)
                 .setUsageHelpAutoWidth(true)
-                // An argument may be a value that begins so.
+                // An argument that begins with @ may be a value, and must not be read as a file of arguments.
                 .setExpandAtFiles(false)
                 .setExecutionStrategy(execution)
                 .setParameterExceptionHandler(execution)
@@ -158,7 +165,10 @@ public final class Main implements Runnable {
         return line.execute(arguments);
     }
 
-    /** A class, because a lambda would keep picocli's interface out of the class archive. */
+    /**
+     * Executes a command and handles its errors. It is a class because a lambda would keep picocli's interface out of
+     * the class archive.
+     */
     private static final class Execution
             implements IExecutionStrategy, IParameterExceptionHandler, IExecutionExceptionHandler {
         @Override
@@ -229,7 +239,7 @@ public final class Main implements Runnable {
         return text;
     }
 
-    /** The first line of a complaint about the usage of a command, and where to read more. */
+    /** Returns the first line of a usage error, followed by a pointer to the command's help. */
     private static String withAdvice(String complaint, String command) {
         String text = complaint.lines().findFirst().orElse(complaint).strip();
         boolean ends = text.endsWith("?") || text.endsWith(".") || text.endsWith("…");

@@ -1,5 +1,6 @@
 /**
- * The minos command: a class per subcommand, one sentence per error, and the exit codes that scripts rely on.
+ * Implements the {@code minos} command, with a class for each subcommand, one sentence for each error, and the exit
+ * codes that scripts rely on.
  *
  * <p>Start at {@link dev.minos.cli.Main}.
  */

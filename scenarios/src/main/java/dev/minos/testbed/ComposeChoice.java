@@ -31,7 +31,10 @@ public record ComposeChoice(List<Path> files, List<String> nodes, boolean allows
                 .toList();
     }
 
-    /** The same with a run's files, and with its other options where none are given. */
+    /**
+     * Returns a choice with the Compose files of a recorded run, and with its other options where this choice gives
+     * none.
+     */
     ComposeChoice or(List<String> recorded) {
         return new ComposeChoice(
                 values(recorded, FILE).map(Path::of).toList(),

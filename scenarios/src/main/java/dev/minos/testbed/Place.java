@@ -20,10 +20,13 @@ import org.jspecify.annotations.Nullable;
 public interface Place {
     Store store();
 
-    /** A cluster that has not started. The directory gets what {@link Places#ofRun} needs to find this place again. */
+    /**
+     * Creates a cluster without starting it, and writes to the directory what {@link Places#ofRun} needs to find this
+     * place again.
+     */
     SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Links links) throws IOException;
 
-    /** What the store offers here, and so what a scenario has to do without. */
+    /** Returns what the store offers at this place, which decides what a scenario must leave out. */
     default Fitting fitting() {
         return store().fitting();
     }
@@ -32,7 +35,7 @@ public interface Place {
         return store().read(file);
     }
 
-    /** The size of every cluster; 0 if the scenario decides. */
+    /** Returns the size that every cluster must have, or 0 if the scenario decides. */
     default int fixedNodes() {
         return fitting().nodes();
     }
@@ -41,55 +44,64 @@ public interface Place {
         return Integer.MAX_VALUE;
     }
 
-    /** The targets of faults beside the nodes. */
+    /** Returns the services beside the nodes that faults can target. */
     default List<String> services() {
         return List.of();
     }
 
-    /** Those of the {@link #services} that take part in choosing a leader. */
+    /** Returns the {@link #services} that take part in choosing a leader. */
     default List<String> coordinators() {
         return List.of();
     }
 
-    /** Whether the nodes are processes that Minos starts and wires on this machine, so that namespaces add faults. */
+    /**
+     * Returns whether the nodes are processes that Minos starts and wires on this machine, so that namespaces add
+     * faults.
+     */
     default boolean isLocal() {
         return false;
     }
 
-    /** Whether two clusters can be trusted to run at once without meeting, although the user has not said so. */
+    /** Returns whether two clusters can run at once without interfering, even if the user has not said so. */
     default boolean isolatesClusters() {
         return false;
     }
 
-    /** Whether the nodes work only inside network namespaces. */
+    /** Returns whether the nodes work only inside network namespaces. */
     default boolean needsNamespaces() {
         return false;
     }
 
-    /** Whether Minos carries the messages of the nodes, which count from {@code n0} and report no leader. */
+    /** Returns whether Minos carries the messages of the nodes, which count from {@code n0} and report no leader. */
     default boolean carriesMessages() {
         return false;
     }
 
-    /** Whether consecutive scenarios of a suite may share a cluster. */
+    /** Returns whether consecutive scenarios of a suite may share a cluster. */
     default boolean sharesClusters() {
         return false;
     }
 
-    /** Why a fault is left out here although the store's capabilities allow it, as the rest of a sentence; or null. */
+    /**
+     * Returns why this place leaves out a fault that the store's capabilities allow, as the rest of a sentence, or
+     * null.
+     */
     default @Nullable String obstacle(Fault fault) {
         return null;
     }
 
-    /** Why faults with these needs cannot be injected, with a remedy; null if they can, or if only a cluster can tell. */
+    /**
+     * Returns why faults with these needs cannot be injected, with a remedy. Returns null if they can, or if only a
+     * running cluster can tell.
+     */
     default @Nullable String obstacle(Set<Need> needs) {
         return null;
     }
 
     /**
-     * The scenario as it can run here; each part that had to be left out is told.
+     * Adapts a scenario to this place, and reports each part that it leaves out to {@code told}.
      *
-     * @throws Fitting.UnfitException when nothing worth running is left of it
+     * @throws Fitting.UnfitException if nothing worth running is left
      */
     default Scenario fitted(Scenario scenario, Consumer<String> told) {
         require(scenario, fault -> Services.problem(fault, services()));
@@ -98,17 +110,17 @@ public interface Place {
         return fitted.scenario();
     }
 
-    /** The same store on these hosts. */
+    /** Returns the place that runs this store on these hosts. */
     default Place on(HostsFile hosts) {
         return new SshHosts(this, hosts);
     }
 
-    /** How the same store runs in the containers of a Compose project. */
+    /** Returns how this store runs in the containers of a Compose project. */
     default ComposeProject.Contents inContainers(List<String> nodes) {
         return store().inContainers(nodes);
     }
 
-    /** @param obstacles the rest of a sentence about a fault that cannot be injected, or null */
+    /** @param obstacles returns why a fault cannot be injected, as the rest of a sentence about it, or null */
     static void require(Scenario scenario, Function<Fault, @Nullable String> obstacles) {
         for (Fault fault : scenario.faults()) {
             String obstacle = obstacles.apply(fault);

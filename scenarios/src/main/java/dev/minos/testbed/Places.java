@@ -24,7 +24,7 @@ public final class Places {
 
     private Places() {}
 
-    /** The store that {@code --system} names, where it runs without further options. */
+    /** Returns the store that {@code --system} names, at the place where it runs without further options. */
     public static Place of(String words) throws IOException {
         if (words.equals(MINOS)) {
             return new LocalProcesses(new Store.Minos());
@@ -52,12 +52,14 @@ public final class Places {
                 : new LocalProcesses(new Store.Described(description));
     }
 
-    /** The same store on the hosts that a file names; unchanged without a file. */
+    /** Moves the place's store to the hosts that a file names. Without a file, it returns the place unchanged. */
     public static Place on(Place place, @Nullable Path hosts) throws IOException {
         return hosts == null ? place : place.on(HostsFile.read(UnusableException.unlessReadable(hosts)));
     }
 
-    /** The same store in the Compose project of these files; unchanged without any. */
+    /**
+     * Moves the place's store into the chosen Compose project. Without Compose files, it returns the place unchanged.
+     */
     public static Place in(Place place, ComposeChoice choice) throws IOException {
         if (namesProject(choice.files(), choice.nodes())) {
             return ComposeProject.of(place, choice);
@@ -69,7 +71,10 @@ public final class Places {
         return place;
     }
 
-    /** Whether the values of {@code --compose} and {@code --compose-nodes} name a project. Throws if they are unusable. */
+    /**
+     * Returns whether the values of {@code --compose} and {@code --compose-nodes} name a project. Throws if they are
+     * unusable.
+     */
     public static boolean namesProject(List<Path> files, List<String> nodes) {
         if (files.isEmpty() && !nodes.isEmpty()) {
             throw new UnusableException("--compose-nodes requires --compose.");
@@ -82,7 +87,7 @@ public final class Places {
         return !files.isEmpty();
     }
 
-    /** The place of a recorded run. Its own Compose files and nodes apply where none are given. */
+    /** Returns the place of a recorded run. The run's Compose files and nodes apply where the choice gives none. */
     public static Place ofRun(RunDirectory run, ComposeChoice choice) throws IOException {
         Place usual = Files.exists(run.system())
                 ? inFile(run.system())
@@ -93,7 +98,7 @@ public final class Places {
         return ofRun(run, usual, choice);
     }
 
-    /** The same with another store. */
+    /** Returns the place of a recorded run, with the store of {@code usual} in place of the recorded one. */
     public static Place ofRun(RunDirectory run, Place usual, ComposeChoice choice) throws IOException {
         Place place = on(usual, Files.exists(run.hosts()) ? run.hosts() : null);
         boolean isRecorded = choice.files().isEmpty() && Files.exists(run.compose());

@@ -20,12 +20,16 @@ import java.util.stream.Collectors;
 
 /** Keeps the scenarios that Minos chooses within the promises of a store. */
 final class Promised {
-    /** Their faults cause no failover. The last is the harshest. */
+    /** The scenarios whose faults cause no failover, and so can replace others. The last is the harshest. */
     private static final List<String> SUBSTITUTES = List.of("isolated-follower", "slow-links", "kill-all");
 
     private Promised() {}
 
-    /** @throws Fitting.UnfitException if the scenario exists for a fault that is beyond the promises */
+    /**
+     * Returns the scenario without the faults that go beyond the store's promises.
+     *
+     * @throws Fitting.UnfitException if such a fault is the purpose of the scenario
+     */
     static Scenario within(Scenario scenario, Place place, Consumer<String> told) {
         Hazards hazards = new Hazards(
                 place.fitting().traits().promises().heldTo(scenario.holdTo()),
@@ -67,7 +71,7 @@ final class Promised {
                 && nodes > 1;
     }
 
-    /** What takes the place of the scenario in a suite that the promises have left without any fault. */
+    /** Returns the scenarios that replace an omitted one, for a suite that the promises have left without any fault. */
     static List<Scenario> substitutes(Scenario omitted, Place place, Consumer<String> told) {
         List<Scenario> fitted = new ArrayList<>();
         for (String name : SUBSTITUTES) {
@@ -77,14 +81,14 @@ final class Promised {
                         draft.reachWithin = omitted.reachWithin();
                     });
             try {
-                // Without a leader, its fault is aimed anew when it is fitted.
+                // For a store without a leader, fitting gives the substitute's fault another target.
                 Scenario scenario = within(place.fitted(substitute, line -> {}), place, told);
                 if (scenario.misfit() == null) {
                     fitted.add(scenario);
                     told.accept("added: " + name + ", whose faults are within the store's promises");
                 }
             } catch (Fitting.UnfitException alsoLeftOut) {
-                // It is optional, so its absence is not reported.
+                // A substitute is optional, so its absence is not reported.
             }
         }
         return fitted;

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A place as a search sees it. */
+/** Adapts a {@link Place} to the interface that a search uses. */
 public record SearchedPlace(Place place, Systems systems, List<Integer> sizes, Set<String> holdTo, String secondBuild)
         implements SearchedSystem {
     /** @param nodes null for any size that the system allows */
@@ -87,7 +87,7 @@ public record SearchedPlace(Place place, Systems systems, List<Integer> sizes, S
 
     @Override
     public Optional<Duration> electionTimeout() {
-        // A Compose project sets its own.
+        // A Compose project sets its own election timeout.
         return Optional.ofNullable(place.store().description())
                 .filter(description ->
                         description.options().equals(place.fitting().options()))

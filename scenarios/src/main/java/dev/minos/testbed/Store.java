@@ -39,12 +39,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What is tested: its read modes and capabilities, and how its nodes are started and asked. */
+/** The system that is tested: its read modes and capabilities, and how its nodes are started and sent requests. */
 public interface Store {
-    /** What it declares. */
+    /** Returns the read modes, capabilities and options that the store declares. */
     Fitting fitting();
 
-    /** A cluster on this rig that has not started. The directory gets what {@link Places#ofRun} needs. */
+    /**
+     * Creates a cluster on this rig without starting it, and writes to the directory what {@link Places#ofRun} needs.
+     */
     SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Rig rig) throws IOException;
 
     /** Reads a scenario file; a read mode that the store lacks is a mistake in the file. */
@@ -55,7 +57,7 @@ public interface Store {
     /** Checks the node options of a scenario before anything starts. */
     default void check(Scenario scenario, Consumer<String> told) {}
 
-    /** Its system file; null if it has none. */
+    /** Returns the store's system file, or null if it has none. */
     default @Nullable SystemDescription description() {
         return null;
     }
@@ -65,23 +67,26 @@ public interface Store {
         return description == null ? Secrets.NONE : description.secrets();
     }
 
-    /** Masks the runs in a directory, once their nodes have stopped and before a page is made of them. */
+    /**
+     * Masks the secrets in the runs of a directory. Call it after their nodes have stopped, and before their pages are
+     * made.
+     */
     default void maskSecrets(Path directory, Consumer<String> told) {
         new MaskedFiles(secrets()).maskAll(directory, told);
     }
 
-    /** The operations that its system file describes. */
+    /** Returns the administrative operations that the store's system file describes. */
     default List<AdminFault> operations() {
         SystemDescription description = description();
         return description == null ? List.of() : description.traits().operations();
     }
 
-    /** Whether all of its state is in its nodes, so that a cluster can serve another scenario. */
+    /** Returns whether all of the store's state is in its nodes, so that a cluster can serve another scenario. */
     default boolean isReusable() {
         return true;
     }
 
-    /** @param nodes as {@code --compose-nodes} gives them */
+    /** @param nodes the values of {@code --compose-nodes} */
     default ComposeProject.Contents inContainers(List<String> nodes) {
         throw new UnusableException(ComposeProject.UNSUPPORTED);
     }
@@ -89,7 +94,10 @@ public interface Store {
     /** Minos' own nodes. */
     record Minos() implements Store {
         private static final SystemFactory FACTORY = new MinosFactory();
-        /** So few nodes under a fitted load keep their leader without the longer timeout that test clusters get. */
+        /**
+         * Up to so many nodes keep their leader under a fitted load, without the longer election timeout that test
+         * clusters get.
+         */
         private static final int FEW_NODES = 3;
 
         private static final String NODES_OWN_ELECTION_TIMEOUT = "350ms..700ms";
@@ -106,7 +114,7 @@ public interface Store {
             Map<String, String> options = new LinkedHashMap<>(scenario.nodeOptions());
             if (scenario.load() != null && scenario.nodes() <= FEW_NODES && !options.containsKey("election-timeout")) {
                 options.put("election-timeout", NODES_OWN_ELECTION_TIMEOUT);
-                // Other workloads could see its keys, in a watch or a range scan.
+                // Only registers get priming, because other workloads could see its keys in a watch or a range scan.
                 options.put(
                         Priming.OPTION,
                         String.valueOf(scenario.workload().kind().isOfRegisters()));
@@ -168,7 +176,7 @@ public interface Store {
         }
     }
 
-    /** A store that its user's own class starts and asks. */
+    /** A store that the user's own {@link SystemFactory} starts and connects to. */
     record Own(String name, SystemFactory factory, Fitting fitting) implements Store {
         @Override
         public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Rig rig) throws IOException {
@@ -201,14 +209,14 @@ public interface Store {
             return program.cluster(scenario.nodes(), directory, MaelstromWorkload.mode(kind), seed);
         }
 
-        /** The place checks the names of nodes. */
+        /** Reads a scenario without checking the names of its nodes, which the place does. */
         @Override
         public Scenario read(Path file) throws IOException {
             return ScenarioFile.readRecorded(file);
         }
     }
 
-    /** Keeps the text as the run's system file, unless there is an obstacle to the run. */
+    /** Saves the text as the run's system file, or throws if there is an obstacle to the run. */
     static void keep(RunDirectory directory, @Nullable String obstacle, String text) throws IOException {
         if (obstacle != null) {
             throw new IOException(obstacle);

@@ -32,7 +32,10 @@ public final class Testbed {
 
     private Testbed() {}
 
-    /** One suite is itself; all other names become a suite of their own, in which suites share their scenarios. */
+    /**
+     * Returns the suite for the names on a command line. The name of one suite gives that suite. Other names are
+     * combined into a new suite, which has a scenario only once even if several suites contain it.
+     */
     public static Suite suite(List<String> names, Place place) throws IOException {
         Suite known = names.size() == 1 ? Catalogue.suite(names.get(0)).orElse(null) : null;
         if (known != null) {
@@ -68,7 +71,10 @@ public final class Testbed {
         return new UnusableException("There is no scenario or suite '" + name + "'." + Suggestion.of(name, known));
     }
 
-    /** Skips the scenarios that do not fit if all {@code names} are built-in suites, and otherwise refuses them. */
+    /**
+     * Fits each scenario of a suite to the place. Scenarios that do not fit are skipped if all {@code names} are
+     * built-in suites, and are an error otherwise.
+     */
     public static Suite fitted(Suite suite, List<String> names, Place place, Consumer<String> told) {
         boolean mayLeaveOut = suite.scenarios().size() > 1
                 && names.stream().allMatch(name -> Catalogue.suite(name).isPresent());
@@ -80,7 +86,7 @@ public final class Testbed {
         for (Scenario scenario : suite.scenarios()) {
             Scenario possible = null;
             try {
-                // With --nodes there may be fewer than the faults name.
+                // With --nodes, the cluster may have fewer nodes than the faults name.
                 String problem = place.carriesMessages() ? null : scenario.misfit();
                 if (problem != null) {
                     throw new Fitting.UnfitException("in " + scenario.name() + ", " + problem);
@@ -110,7 +116,7 @@ public final class Testbed {
         return new Suite(suite.name(), suite.description(), fitted, skipped);
     }
 
-    /** Names each missing feature once. The suite's table has the whole reason for each skipped scenario. */
+    /** Reports each missing feature once. The suite's table gives the full reason for each skipped scenario. */
     private static void tellOmissions(
             Map<String, List<String>> without, Map<String, String> skipped, Consumer<String> told) {
         Map<String, List<String>> parts = new LinkedHashMap<>();
@@ -126,7 +132,10 @@ public final class Testbed {
         groups.computeIfAbsent(key, unused -> new ArrayList<>()).add(member);
     }
 
-    /** A scenario that the user has named or written injects its faults, whatever the store promises. */
+    /**
+     * Returns whether Minos chose the scenario as part of a suite. One that the user has named or written injects its
+     * faults, whatever the store promises.
+     */
     private static boolean isOfASuite(Scenario scenario, Suite suite, List<String> names) {
         return names.isEmpty()
                 ? suite.scenarios().size() > 1
@@ -138,7 +147,10 @@ public final class Testbed {
                                         .anyMatch(member -> member.name().equals(scenario.name())));
     }
 
-    /** A built-in scenario by its name, or a file's, for the system that {@code --system} would name so. */
+    /**
+     * Returns the built-in scenario with this name, or reads one from a file. {@code system} is a value of
+     * {@code --system}.
+     */
     public static Scenario scenario(String nameOrFile, String system) throws IOException {
         List<Scenario> named = named(nameOrFile, Places.of(system));
         if (named.size() != 1) {

@@ -23,7 +23,10 @@ import java.util.Map;
 
 /** Writes the episodes and findings of a search to its directory, and replays the findings. It is thread-safe. */
 final class EpisodeRecorder {
-    /** Only an unmeasured or a slow store gets longer for its final checks, which says little about later episodes. */
+    /**
+     * The limit for {@link #longestCheck}. Only an unmeasured or slow store takes longer for its final checks, which
+     * says little about later episodes.
+     */
     private static final long USUAL_DEADLINE_MILLIS = 30_000;
 
     private final Search.Settings settings;
@@ -48,7 +51,7 @@ final class EpisodeRecorder {
         void interruptAllBut(WarmCluster spared);
     }
 
-    /** Where the results of a search go. */
+    /** The destinations of a search's results. */
     record Output(SearchDirectory directory, Search.Listener listener, Findings findings) {}
 
     EpisodeRecorder(

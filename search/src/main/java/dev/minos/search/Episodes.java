@@ -42,10 +42,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what each job runs next, and on which cluster, from what all have run before. It is thread-safe. */
+/** Decides what each job runs next, and on which cluster, based on what all jobs have run before. It is thread-safe. */
 final class Episodes {
     private static final int MAX_ATTEMPTS = 50;
-    /** Each repetition of a known failure counts for so many draws. */
+    /** Each repetition of a known failure counts as so many draws of its choices, which makes them less likely. */
     private static final int REPEAT_PENALTY = 2;
 
     private final SearchedSystem system;
@@ -61,7 +61,10 @@ final class Episodes {
     volatile boolean hasRandomFaults;
     private ValueLimits limits = ValueLimits.NONE;
 
-    /** A file that a first start leaves unsynced is then known, and must not end every later episode. */
+    /**
+     * Whether an episode with a power failure has failed. Later episodes then sync the disks first, so that a file
+     * which the first start leaves unsynced does not fail them all.
+     */
     private boolean hasFailedAtPowerLoss;
 
     Episodes(SearchedSystem system, Scope scope, long seed, SearchRecord earlier) {
@@ -99,7 +102,7 @@ final class Episodes {
         }
     }
 
-    /** The limits of values are being probed, and {@link #padWithin} will follow. */
+    /** Notes that the limits on value sizes are being probed. {@link #padWithin} will be called with the result. */
     synchronized void awaitValues() {
         generator.facts().valuesAre(StoreFacts.Values.BEING_PROBED);
     }
@@ -108,7 +111,7 @@ final class Episodes {
         return strategies.progress();
     }
 
-    /** Only a search that consists of one strategy runs out of episodes. */
+    /** Returns whether no episodes are left, which happens only in a search with a single strategy. */
     synchronized boolean areExhausted() {
         return strategies.sole().filter(Strategy::isExhausted).isPresent();
     }
@@ -138,7 +141,7 @@ final class Episodes {
             } catch (SearchedSystem.UnfitException e) {
                 author.dropped(drawn.draft());
                 if (use.owner != null) {
-                    // Its next draw may need another cluster.
+                    // The strategy's next draw may need another cluster.
                     throw e;
                 }
                 // A draw beyond the store's promises costs no time, so the strategy keeps its turn.
@@ -196,12 +199,15 @@ final class Episodes {
         generator.facts().valuesAre(StoreFacts.Values.PADDED);
     }
 
-    /** Returns whether a new cluster costs less than large values would in later episodes, which replays lack too. */
+    /**
+     * Returns whether starting a new cluster costs less than keeping large values would cost later episodes. Replays
+     * lack those values too.
+     */
     synchronized boolean isRestartCheap() {
         return profile().start() < profile().check();
     }
 
-    /** Counts the pairs of an episode, and returns the lines that the journal gets for it. */
+    /** Counts the pairs of workload and fault that an episode has tested, and returns its entries for the journal. */
     synchronized List<Entry> recorded(Entry.Episode episode) {
         if (episode.nodes() > 1 || system.sizes().size() == 1) {
             episode.tested().forEach(workload -> generator.pairs().met(workload, Coverage.families(episode)));
@@ -240,7 +246,10 @@ final class Episodes {
         return before.size() != scope.repertoire().faults().size();
     }
 
-    /** Returns why the episode tested too little for its kind, whatever its verdict; null if it tested enough. */
+    /**
+     * Learns from a finished episode. Returns why it tested too little for its kind, whatever its verdict, or null if
+     * it tested enough.
+     */
     synchronized @Nullable String ended(ClusterUse use, FinishedEpisode finished) throws IOException {
         PlannedEpisode episode = finished.episode();
         RunResult result = finished.result();
@@ -273,7 +282,7 @@ final class Episodes {
         return gap;
     }
 
-    /** The failed cluster is gone, so other settings cost nothing. */
+    /** Learns from a failed episode. Its cluster is gone, so the next one can have other settings at no cost. */
     synchronized void failed(ClusterUse use, PlannedEpisode episode, boolean isKnown) {
         use.settings = null;
         hasFailedAtPowerLoss |= episode.fitted().faults().stream().anyMatch(PowerFault.class::isInstance);
@@ -282,7 +291,10 @@ final class Episodes {
         }
     }
 
-    /** The episode could not run beside others. One that is drawn only once waits again. */
+    /**
+     * Postpones an episode that could not run beside others. A regression, which is drawn only once, goes back into its
+     * queue.
+     */
     synchronized void postpone(PlannedEpisode episode) {
         dropped(episode);
         episode.author().postponed(episode.drawn().draft());
@@ -296,7 +308,10 @@ final class Episodes {
         scheduler.missed(episode.author());
     }
 
-    /** The next cluster has the store's own settings. Returns false if this one had them already. */
+    /**
+     * Gives the next cluster the store's default settings, after an episode could not run. Returns false if this
+     * cluster had them already.
+     */
     synchronized boolean couldNotRun(ClusterUse use, PlannedEpisode episode) {
         ClusterSettings plain = ClusterSettings.plain(scope.repertoire());
         dropped(episode);

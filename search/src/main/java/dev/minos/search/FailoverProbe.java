@@ -29,11 +29,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the failover time: it removes the leader, or each node in turn, until the others acknowledge writes. It then
- * removes a node for longer than a claimed staleness bound, which no other fault outlasts. Times are in milliseconds.
+ * Measures the failover time. The probe removes the leader, or each node in turn, until the others acknowledge writes.
+ * It then removes a node for longer than a claimed staleness bound, which no other fault outlasts. Times are in
+ * milliseconds.
  */
 final class FailoverProbe implements Strategy.First {
-    /** A store gets the first limit if it is known to elect within seconds. Any other may wait for a lease to end. */
+    /**
+     * The wait for a store that is known to elect a leader within seconds. Any other may wait for a lease to end, and
+     * gets {@link #LONGEST_FAILOVER}.
+     */
     private static final long LONGEST_ELECTION = 20_000;
 
     private static final long LONGEST_FAILOVER = 120_000;
@@ -49,10 +53,12 @@ final class FailoverProbe implements Strategy.First {
     private final SearchedSystem system;
     private final Scope scope;
 
-    /** Writes went on while the leader, or each node, was away. A measurement must then wait for a new leader. */
+    /**
+     * Whether writes went on while the leader, or each node, was away. A measurement must then wait for a new leader.
+     */
     private boolean leaderLingers;
 
-    /** So many nodes stopped serving at once when they were removed, while the others went on. */
+    /** The number of nodes that stopped serving as soon as they were removed, while the others went on. */
     private int dispensable;
 
     private boolean hasEnded;
@@ -77,7 +83,7 @@ final class FailoverProbe implements Strategy.First {
         Repertoire offered = context.repertoire();
         int nodes = context.size();
         if (offered.reportsLeader() && hasEnded && context.profile().knowsFailover()) {
-            // Another episode has shown what the measurement has missed.
+            // Another episode has shown the failover that the measurement missed.
             return false;
         }
         int needed = offered.reportsLeader() ? 1 : context.profile().knowsFailover() ? NODES_WITHOUT_LEADER : nodes;
@@ -123,7 +129,7 @@ final class FailoverProbe implements Strategy.First {
             untestedBound = 0;
             steps = List.of(When.then(0).inject(away, hold, WRITES, hold + longest));
         } else if (leaderLingers && context.repertoire().reportsLeader()) {
-            // A step cannot end at an event, but the same fault can take over there.
+            // A step cannot end at an event, so a second step with the same fault takes over at the election.
             When elected = When.instead(0).on(Trigger.Event.NEW_LEADER, 0, longest);
             steps = List.of(
                     When.then(0).inject(away, longest), elected.inject(away, Millis.USUAL_FAILOVER, WRITES, longest));
@@ -134,7 +140,10 @@ final class FailoverProbe implements Strategy.First {
         return draft;
     }
 
-    /** A lease takes seconds to end, so impatient clients would only overload the store with new connections. */
+    /**
+     * Returns the timeout of patient clients if they are needed, and otherwise 0. A lease takes seconds to end, so
+     * impatient clients would only overload the store with new connections.
+     */
     long clientTimeout(boolean isProbe) {
         boolean mayHaveLease = longest == LONGEST_FAILOVER
                 && (leaderLingers || !system.services().isEmpty());
@@ -147,7 +156,9 @@ final class FailoverProbe implements Strategy.First {
         probes = drops++ < SearchRecord.MAX_FAILURES_IN_A_ROW ? 0 : probes;
     }
 
-    /** Completes what an episode has shown, and decides whether the measurement must be repeated. */
+    /**
+     * Adds the probe's measurements to the observation of an episode, and decides whether the probe must be repeated.
+     */
     Observation measure(Draft draft, RunResult result, List<Long> changes, StoreProfile before, Observation usual) {
         StoreProfile after = before.after(usual);
         boolean wasStarved = !after.knowsFailover() && after.clientTimeout() > before.clientTimeout();
@@ -167,7 +178,8 @@ final class FailoverProbe implements Strategy.First {
         Window first = result.windows().isEmpty() ? null : result.windows().get(0);
         long stall = first == null ? 0 : first.recovery().stallNanos() / 1_000_000;
         long length = first == null ? 0 : (first.toNanos() - first.fromNanos()) / 1_000_000;
-        // Without a reported leader only the stall shows an election, and the longest is that of the leader's loss.
+        // Without a reported leader, only the stall shows an election, and the loss of the leader causes the longest
+        // stall.
         Observation seen = changes.isEmpty() ? usual.withElection(stall < Millis.LEAST_FAILOVER ? 0 : stall) : usual;
         boolean wasImpatient = workload.timeout().toMillis() < Millis.PATIENT_CLIENT;
         boolean wasUnserved = length >= IMPATIENT_WAIT && stall > IMPATIENT_WAIT / 2;
@@ -185,7 +197,10 @@ final class FailoverProbe implements Strategy.First {
         return seen;
     }
 
-    /** Only a long fault tells a store that needs no failover from one whose lost node serves until it is replaced. */
+    /**
+     * Measures a store whose writes did not stall. Only a long fault distinguishes a store that needs no failover from
+     * one whose lost node serves until it is replaced.
+     */
     private Observation measureWithoutStall(RunResult result, long length, Observation seen) {
         Availability served = result.availability();
         if (served.share(Workload.WRITE, Availability.Scope.MINORITY).percent() < 40
@@ -196,7 +211,7 @@ final class FailoverProbe implements Strategy.First {
             return seen.withFailover(Math.max(Millis.LEAST_FAILOVER, length * 2 / 3));
         } else if (!leaderLingers && probes >= result.scenario().nodes()) {
             leaderLingers = true;
-            // One node stands for all if they have behaved alike.
+            // If all nodes have behaved alike, one more probe suffices.
             probes = dispensable >= probes ? probes - 1 : 0;
         } else if (probes >= result.scenario().nodes()) {
             // The store needs no failover, so faults have nothing to outlast.

@@ -18,13 +18,16 @@ import org.jspecify.annotations.Nullable;
 
 /** All that a search knows of the store and of the place where it runs. */
 public interface SearchedSystem {
-    /** Starts its clusters. */
+    /** Returns the factory of the store's clusters. */
     Systems systems();
 
-    /** The numbers of nodes to try, the most usual first. */
+    /** Returns the numbers of nodes to try, the most usual first. */
     List<Integer> sizes();
 
-    /** Returns whether Minos carries the messages of its nodes, whose names then count from {@code n0} instead of {@code n1}. */
+    /**
+     * Returns whether Minos carries the messages of the nodes, whose names then count from {@code n0} instead of
+     * {@code n1}.
+     */
     boolean carriesMessages();
 
     StoreTraits traits();
@@ -33,15 +36,15 @@ public interface SearchedSystem {
         return traits().capabilities();
     }
 
-    /** Its own, and what the user holds it to. */
+    /** Returns the store's own promises, together with those that the user holds it to. */
     default Promises promises() {
         return traits().promises();
     }
 
-    /** The services beside the nodes that take part in choosing a leader, by their names in faults. */
+    /** Returns the services beside the nodes that take part in choosing a leader, by their names in faults. */
     List<String> services();
 
-    /** Its own operations, each aimed at the role that its node must have. */
+    /** Returns the store's administrative operations, each aimed at the role that its node must have. */
     default List<AdminFault> operations() {
         return List.of();
     }
@@ -51,22 +54,22 @@ public interface SearchedSystem {
         return false;
     }
 
-    /** The build that {@link #fitted} gives to an episode with upgrades; empty if there is none. */
+    /** Returns the build that {@link #fitted} gives to an episode with upgrades; empty if there is none. */
     default String secondBuild() {
         return "";
     }
 
-    /** The names of its node options. */
+    /** Returns the names of the store's node options. */
     Set<String> options();
 
     default boolean takesElectionTimeout() {
         return options().stream().anyMatch(option -> option.startsWith("election-timeout"));
     }
 
-    /** The shortest election timeout that the store has by default; empty if it is not declared. */
+    /** Returns the shortest election timeout that the store has by default; empty if it is not declared. */
     Optional<Duration> electionTimeout();
 
-    /** The unit to which the store rounds an election timeout up; zero if it takes any. */
+    /** Returns the unit to which the store rounds an election timeout up, or zero if it takes any value. */
     default Duration tick() {
         return Duration.ZERO;
     }
@@ -75,21 +78,21 @@ public interface SearchedSystem {
     Scenario read(Path file) throws IOException;
 
     /**
-     * The scenario with this system's read modes, and without what the system lacks.
+     * Returns the scenario with this system's read modes, and without what the system lacks.
      *
      * @throws UnfitException if nothing worth running is left
      */
     Scenario fitted(Scenario scenario);
 
-    /** Why the system cannot have this fault; null if it can. */
+    /** Returns why this fault cannot be injected into the system, or null if it can. */
     @Nullable
     String obstacle(Fault fault);
 
-    /** Why the system cannot show this event; null if it can. */
+    /** Returns why the system cannot show this event, or null if it can. */
     @Nullable
     String obstacle(Trigger trigger);
 
-    /** The message says what the system lacks. */
+    /** Thrown if a scenario does not fit the system. The message says what the system lacks. */
     final class UnfitException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -99,7 +102,7 @@ public interface SearchedSystem {
             this(message, Set.of());
         }
 
-        /** @param hazards those that the scenario needs and the store does not promise to survive */
+        /** @param hazards the hazards that the scenario needs and the store does not promise to survive */
         public UnfitException(String message, Set<Promises.Hazard> hazards) {
             super(message);
             this.hazards = Set.copyOf(hazards);

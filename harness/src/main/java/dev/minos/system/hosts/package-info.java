@@ -1,4 +1,7 @@
-/** The user's own hosts, which a cluster is started on, over SSH: start at {@link dev.minos.system.hosts.HostsFile}. */
+/**
+ * Describes the user's own hosts, on which a cluster is started over SSH. Start at
+ * {@link dev.minos.system.hosts.HostsFile}.
+ */
 @NullMarked
 package dev.minos.system.hosts;
 

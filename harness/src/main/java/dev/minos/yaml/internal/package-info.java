@@ -1,4 +1,4 @@
-/** Messages about the files that users write. Not API. */
+/** Words the messages about mistakes in the files that users write. It is not API. */
 @NullMarked
 package dev.minos.yaml.internal;
 

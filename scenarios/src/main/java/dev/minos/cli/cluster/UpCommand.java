@@ -169,7 +169,10 @@ public final class UpCommand extends Subcommand {
         }
     }
 
-    /** The same command again without this option, with a session of its own, so that no terminal's end reaches it. */
+    /**
+     * Runs this command again without {@code --background}, in a session of its own, so that closing the terminal does
+     * not end it.
+     */
     private int inBackground() throws IOException, InterruptedException {
         StateFile file = StateFile.ofUser();
         if (file.read().isPresent()) {

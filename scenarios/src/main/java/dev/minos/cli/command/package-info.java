@@ -1,4 +1,4 @@
-/** The small commands. Not API. */
+/** Holds the commands that are too small for a package of their own. The package is not API. */
 @NullMarked
 package dev.minos.cli.command;
 

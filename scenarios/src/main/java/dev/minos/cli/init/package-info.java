@@ -1,4 +1,4 @@
-/** The starting files of {@code minos init}. Not API. */
+/** Writes the starter files of {@code minos init}. The package is not API. */
 @NullMarked
 package dev.minos.cli.init;
 

@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code minos kv delete}. */
+/** The command {@code minos kv delete}. */
 @Command(
         name = "delete",
         description = "Remove a key, or atomically all keys with a prefix. An absent key is not an error.")

@@ -1,4 +1,4 @@
-/** The tables of {@code minos list}. Not API. */
+/** Prints the tables of {@code minos list}. The package is not API. */
 @NullMarked
 package dev.minos.cli.list;
 

@@ -92,7 +92,10 @@ public final class ComposeOptions {
                 + ", and name it with --system. If the project runs Minos' own nodes, use --system minos.");
     }
 
-    /** The same store in containers if the options ask for that. */
+    /**
+     * Returns the place's store in the containers of a Compose project if the options name one, and otherwise the place
+     * itself.
+     */
     public Place around(Place place) throws IOException {
         return isGiven() ? project(place) : Places.in(place, choice());
     }

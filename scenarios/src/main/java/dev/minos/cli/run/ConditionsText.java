@@ -13,14 +13,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The terminal's lines about the figures of a run, and about its conditions where they matter for reading its result. */
+/**
+ * Writes the terminal's lines about the figures of a run, and about the conditions that affect how its result is read.
+ */
 final class ConditionsText {
     private ConditionsText() {}
 
     static List<String> of(RunResult result) {
         List<String> lines = new ArrayList<>(Figures.lines(
                 Figures.of(result.modes(), result.verdict().conditions().figures())));
-        // The table of modes speaks only of linearizability.
+        // The table of modes shows only linearizability, so read-after-write gets a line here.
         result.verdict().checks().stream()
                 .filter(check ->
                         check.status() == Check.Status.PASSED && check.name().equals(Guarantee.READ_AFTER_WRITE.text()))
@@ -38,7 +40,7 @@ final class ConditionsText {
         return lines;
     }
 
-    /** The checks that a run which passed has not made, a line for each reason. */
+    /** Returns the checks that a passed run has not made, with a line for each reason. */
     static List<String> notChecked(RunResult result) {
         Map<String, String> byReason = new LinkedHashMap<>();
         for (Check check : result.verdict().checks()) {

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Scenario × read mode and scenario × write mode, for the terminal. */
+/** Prints the terminal's tables of scenarios by read mode and by write mode. */
 final class Matrix {
     private static final String RED = "\033[31m";
     private static final String GREEN = "\033[32m";
@@ -33,7 +33,10 @@ final class Matrix {
         this.colours = colours;
     }
 
-    /** The table, and under it the reasons that it does not show and that later scenarios have scrolled away. */
+    /**
+     * Returns the table, followed by the verdicts that it does not explain and that later scenarios have scrolled off
+     * the screen.
+     */
     String of(List<RunResult> results, Map<String, String> skipped) {
         List<String> modes = columns(results);
         // A mode that few scenarios have gets a line below their rows, so that the table does not wrap.
@@ -78,7 +81,10 @@ final class Matrix {
         return text.toString();
     }
 
-    /** Scenario × write mode, after an empty line. All runs are of one system, so those with write modes have the same. */
+    /**
+     * Returns the table of write modes, after an empty line. All runs are of one system, so all that have write modes
+     * have the same ones.
+     */
     private String writeModes(List<RunResult> results, int first) {
         Map<String, Integer> widths = new LinkedHashMap<>();
         results.stream()
@@ -130,7 +136,10 @@ final class Matrix {
                 : ": " + paint(RED, result.lostWrites().headline());
     }
 
-    /** The modes in the order of each result. A mode that earlier results lack goes before the next one that they have. */
+    /**
+     * Returns the modes in the order of each result. A mode that earlier results lack goes before the next one that
+     * they have.
+     */
     static List<String> columns(List<RunResult> results) {
         List<String> columns = new ArrayList<>();
         for (RunResult result : results) {

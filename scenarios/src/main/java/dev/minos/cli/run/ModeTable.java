@@ -24,7 +24,10 @@ final class ModeTable {
     private final List<Availability> runs;
     private final boolean isPartial;
 
-    /** Beside reads of registers it leaves out other workloads, whose modes also name scans and transactions. */
+    /**
+     * Compares these runs. If some use registers, the others are left out, because their modes also name scans and
+     * transactions.
+     */
     ModeTable(List<RunResult> all) {
         List<RunResult> registers = all.stream()
                 .filter(result -> result.scenario().workload().kind().isOfRegisters())
@@ -34,7 +37,7 @@ final class ModeTable {
         this.runs = results.stream().map(RunResult::availability).toList();
     }
 
-    /** No lines if no read mode was measured. */
+    /** Returns the lines of the table, or none if no read mode was measured. */
     List<String> rows() {
         List<String> modes = new ArrayList<>(Matrix.columns(results));
         modes.removeIf(mode -> results.stream()
@@ -64,7 +67,10 @@ final class ModeTable {
         return lines;
     }
 
-    /** Each staleness bound that was checked, with its source, and what the table leaves out. */
+    /**
+     * Returns the notes below the table: each staleness bound that was checked, with its source, and what the table
+     * leaves out.
+     */
     List<String> notes() {
         Map<String, List<String>> bounds = new LinkedHashMap<>();
         for (RunResult result : results) {
@@ -95,7 +101,7 @@ final class ModeTable {
         return runs.stream().map(run -> run.share(mode, scope)).reduce(Share.NONE, Share::plus);
     }
 
-    /** The share of stale reads, and the greatest staleness. */
+    /** Returns the share of stale reads, and the greatest staleness. */
     private List<String> staleness(String name) {
         List<StaleReads> all = results.stream()
                 .flatMap(result -> result.modes().stream())

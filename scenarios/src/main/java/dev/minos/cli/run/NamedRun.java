@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The recorded run that a command repeats, and the system on which it does so; a mixin of commands. */
+/** A mixin for commands that repeat a recorded run. It chooses the system on which the run is repeated. */
 final class NamedRun {
     private static final Pattern SYSTEM_FILE = Pattern.compile("--system[= ]((?:(?! --).)+?\\.(?i:ya?ml))(?=\\s|$)");
 
@@ -44,7 +44,10 @@ final class NamedRun {
         return place;
     }
 
-    /** Says so if the file that the run's command named differs from the copy that is about to be used. */
+    /**
+     * Prints a notice if the system file that the run's command named differs from the run's copy, which is about to be
+     * used.
+     */
     void noteChange(RecordedFailure failure, Place place, PrintWriter terminal) throws IOException {
         RunDirectory run = failure.run().files();
         Matcher named = SYSTEM_FILE.matcher(failure.commands());
@@ -60,7 +63,10 @@ final class NamedRun {
         }
     }
 
-    /** A system file names the store's files from the directory in which Minos is started, which may be another now. */
+    /**
+     * Checks that the files which the run's system file names still exist. Their paths are relative to the working
+     * directory, which may have changed.
+     */
     private static void requirePaths(RunDirectory run, PrintWriter terminal) throws IOException {
         String then = RunInfo.read(run.path()).directory();
         if (!Files.exists(run.system()) || then.equals(System.getProperty("user.dir"))) {
@@ -79,7 +85,7 @@ final class NamedRun {
             if (!then.isEmpty() && new File(then, path).exists()) {
                 throw new UsageException("The run's " + lack + ". Run the command in " + then + ".");
             }
-            // The store may be meant to create it.
+            // This is only a notice, because the store may be meant to create the file.
             terminal.println("system   the run's " + lack);
         }
     }

@@ -43,7 +43,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code minos probe}. */
+/** The command {@code minos probe}. */
 @Command(
         name = "probe",
         mixinStandardHelpOptions = true,
@@ -180,7 +180,10 @@ public final class ProbeCommand implements Callable<Integer> {
                 + Plural.count(printer.warnings, "warning") + ".");
     }
 
-    /** The probe has no record of its operations, so it allows each line that the file allows after one. */
+    /**
+     * Throws if a node has crashed. The probe does not record its operations, so it allows every log line that the
+     * system file allows after an operation.
+     */
     private static void requireNoCrash(SystemUnderTest system, RunDirectory directory) throws IOException {
         system.fetchLogs();
         if (system.crashes().isEmpty()) {
@@ -200,7 +203,7 @@ public final class ProbeCommand implements Callable<Integer> {
                 + (exit.code() == 0 ? " (A node must stay in the foreground.)" : ""));
     }
 
-    /** Prints every exchange, but one that repeats while the preflight waits only once. */
+    /** Prints every exchange of the probe. An exchange that repeats while the preflight waits is printed only once. */
     private static final class Printer {
         private final PrintWriter terminal;
         private final Set<String> printed = new HashSet<>();

@@ -1,4 +1,4 @@
-/** The commands that run scenarios. Not API. */
+/** Holds the commands that run scenarios. The package is not API. */
 @NullMarked
 package dev.minos.cli.run;
 

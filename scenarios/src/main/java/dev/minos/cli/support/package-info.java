@@ -1,4 +1,4 @@
-/** What all commands share. Not API. */
+/** Holds the code that all commands share. The package is not API. */
 @NullMarked
 package dev.minos.cli.support;
 

@@ -20,24 +20,24 @@ import java.util.stream.Stream;
  */
 public final class Catalogue {
     private static final String ROOT = "/dev/minos/scenarios/";
-    /** A command needs few of the files, and some of them many times. */
+    /** Caches the scenarios, which are loaded on demand: a command needs few of them, and some many times. */
     private static final Map<String, Scenario> LOADED = new ConcurrentHashMap<>();
 
     private Catalogue() {}
 
-    /** Read on first use. */
+    /** Holds the list of suites, so that it is read on first use. */
     private static final class Index {
         private static final String FILE = "suites.yaml";
         static final List<YamlMap> SUITES =
                 YamlMap.parse(FILE, resource(FILE)).allowing(List.of("suites")).maps("suites");
     }
 
-    /** Every suite, in the order for listing. */
+    /** Returns every suite, in the order for listing. */
     public static List<Suite> suites() {
         return Index.SUITES.stream().map(Catalogue::suite).toList();
     }
 
-    /** Every scenario of every suite, once. */
+    /** Returns every scenario of every suite, once. */
     public static List<Scenario> scenarios() {
         return names().map(Catalogue::load).toList();
     }
@@ -66,11 +66,15 @@ public final class Catalogue {
         return new Suite(suite.text("name"), suite.text("description"), scenarios);
     }
 
-    /** The text that {@link #scenario} reads, as a template for users: the file, with the standard names. */
+    /**
+     * Returns the text that {@link #scenario} reads, as a template for users. It is the file with the standard names of
+     * the read modes.
+     */
     public static String source(String scenario) {
         String text = resource(scenario + ".yaml");
         for (ReadMode mode : ReadMode.STANDARD) {
-            // A role stands in a key, or in the value of one of these keys; descriptions stay as they are.
+            // Replace a role only in a key, or in the value of 'until' or 'stop-at-violation'. Descriptions stay as
+            // they are.
             String role = mode.role().text();
             text = text.replaceAll("\\b" + role + "(?=(-read|-txn|-poll)?: )", mode.name())
                     .replaceAll("(?m)^((?:until|stop-at-violation): .*)\\b" + role + "\\b", "$1" + mode.name());

@@ -1,4 +1,4 @@
-/** The scenarios and suites that come with Minos. */
+/** Provides the scenarios and suites that come with Minos. Start at {@link Catalogue}. */
 @NullMarked
 package dev.minos.testbed.builtin;
 

@@ -18,7 +18,10 @@ import java.util.Set;
 public final class AsLog {
     private AsLog() {}
 
-    /** The same clients, which poll where they read and send where they wrote. Other scenarios are returned unchanged. */
+    /**
+     * Returns the scenario with clients that poll instead of reading, and send instead of writing. A scenario that is
+     * endless or does not use registers is returned unchanged.
+     */
     public static Scenario of(Scenario scenario) {
         Workload old = scenario.workload();
         if (!old.kind().isOfRegisters() || scenario.timing().endless()) {

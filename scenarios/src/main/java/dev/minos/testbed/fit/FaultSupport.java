@@ -45,7 +45,10 @@ public final class FaultSupport {
                 : null;
     }
 
-    /** The same for the event of a trigger; null also if there is no trigger. */
+    /**
+     * Returns why a system with these capabilities cannot show a trigger's event, or null if it can or there is no
+     * trigger.
+     */
     public static @Nullable String obstacle(@Nullable Trigger trigger, Set<Capability> capabilities) {
         if (trigger == null || trigger.writes() > 0) {
             return null;

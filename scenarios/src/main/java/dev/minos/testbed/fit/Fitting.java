@@ -27,12 +27,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adapts scenarios to what a system declares. Roles become the system's read modes, each expected to give what it
- * claims. What the system does not support is left out and reported; a scenario that would then test nothing does not
- * fit.
+ * Adapts scenarios to what a system declares. Roles become the system's read modes, each of which must meet its claimed
+ * guarantee. What the system does not support is left out and reported; a scenario that would then test nothing does
+ * not fit.
  *
  * @param readModes strongest first
- * @param options the node options that it supports
+ * @param options the node options that the system supports
  * @param nodes the size of each of its clusters; 0 if the scenario decides
  */
 public record Fitting(List<ReadMode> readModes, StoreTraits traits, Set<String> options, int nodes) {
@@ -47,12 +47,14 @@ public record Fitting(List<ReadMode> readModes, StoreTraits traits, Set<String> 
         }
     }
 
-    /** For a system that declares its traits among its capabilities, and runs on any number of nodes. */
+    /**
+     * Creates a fitting for a system that declares its traits among its capabilities, and runs on any number of nodes.
+     */
     public Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Set<String> options) {
         this(readModes, TraitNames.parse(readModes, capabilities), options, 0);
     }
 
-    /** For what a class declares. */
+    /** Creates a fitting from the declarations of a factory. */
     public Fitting(SystemFactory factory) {
         this(factory.readModes(), factory.capabilities(), factory.options());
     }
@@ -64,7 +66,7 @@ public record Fitting(List<ReadMode> readModes, StoreTraits traits, Set<String> 
         }
     }
 
-    /** Nothing worth running is left of a scenario; the message says why, without a full stop. */
+    /** Thrown if nothing worth running is left of a scenario. The message says why, without a full stop. */
     public static final class UnfitException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -74,7 +76,7 @@ public record Fitting(List<ReadMode> readModes, StoreTraits traits, Set<String> 
             this(message, Set.of());
         }
 
-        /** @param hazards those that the scenario needs and the store does not promise to survive */
+        /** @param hazards the hazards that the scenario needs and the store does not promise to survive */
         public UnfitException(String message, Set<Promises.Hazard> hazards) {
             super(message);
             this.hazards = Set.copyOf(hazards);
@@ -95,9 +97,9 @@ public record Fitting(List<ReadMode> readModes, StoreTraits traits, Set<String> 
     }
 
     /**
-     * The same for a system that lacks further faults.
+     * Adapts a scenario to the system at a place that rules out further faults.
      *
-     * @param lacks why it cannot have a fault, as the rest of a sentence about the fault; null if it can
+     * @param lacks returns why a fault is not possible, as the rest of a sentence about it, or null if it is
      */
     public Fitted of(Scenario written, Function<Fault, @Nullable String> lacks) {
         Scenario builtIn = Catalogue.scenario(written.name()).orElse(null);
@@ -158,7 +160,10 @@ public record Fitting(List<ReadMode> readModes, StoreTraits traits, Set<String> 
         return new Fitted(fitted, List.copyOf(leftOut));
     }
 
-    /** The read modes of a generated scenario stand for roles, as those of built-in scenarios do. */
+    /**
+     * Returns whether the scenario is generated and has standard read modes. These stand for roles, as in built-in
+     * scenarios.
+     */
     private static boolean isDrawn(Scenario scenario) {
         return scenario.generated()
                 && ReadMode.STANDARD_NAMES.containsAll(scenario.workload().readModes());

@@ -30,7 +30,10 @@ public record ModeMapping(Scenario scenario, List<ReadMode> modes, boolean isBui
         return expectations;
     }
 
-    /** The same for its levels. */
+    /**
+     * Returns a scenario's consistency levels, with each role in their keys replaced by the standard name for that
+     * role.
+     */
     public static Map<String, String> standardLevels(Scenario scenario) {
         ModeMapping mapping = new ModeMapping(scenario, ReadMode.STANDARD, false);
         return scenario.workload().withModesRenamed(mapping::name).levels();

@@ -1,4 +1,4 @@
-/** Adapts a scenario to what a system declares. Not API. */
+/** Adapts a scenario to what a system declares. Start at {@link Fitting}. The package is not API. */
 @NullMarked
 package dev.minos.testbed.fit;
 

@@ -39,10 +39,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The user's cluster, in the process that {@code minos cluster up} runs. Nodes are joined by proxies, so that links can
- * be broken, too. Started and closed by its owner; faults come from any thread.
+ * The user's cluster, in the process that {@code minos cluster up} runs. The nodes are connected through proxies, so
+ * that links can be broken too. One thread starts and closes the cluster, and any thread may inject faults.
  *
- * <p>A guard outside this process kills the nodes whatever happens to it ({@link dev.minos.fault.ProcessGuard}).
+ * <p>A guard outside this process kills the nodes however this process ends ({@link dev.minos.fault.ProcessGuard}).
  */
 public final class LocalCluster implements AutoCloseable {
     private static final Duration START_PATIENCE = Duration.ofSeconds(60);
@@ -63,7 +63,7 @@ public final class LocalCluster implements AutoCloseable {
     private boolean hasServed;
     private boolean closed;
 
-    /** When the directory outlives the cluster. */
+    /** Decides whether the cluster's directory is kept after the cluster stops. */
     private enum Retention {
         ALWAYS,
         UNLESS_EMPTY,
@@ -71,16 +71,16 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * What is to run.
+     * The settings of a cluster of Minos' own nodes.
      *
-     * @param data where data and logs are kept; null for a directory that is deleted with the cluster, unless that
-     *     may have keys
+     * @param data where data and logs are kept; null for a directory that is deleted with the cluster, unless the
+     *     cluster may hold keys
      * @param nodeOptions for every node, without the dashes
      * @param needs what faults must be able to affect besides processes and links
      */
     public record Plan(int nodes, @Nullable Path data, Map<String, String> nodeOptions, Set<Need> needs) {}
 
-    /** Makes a cluster that has not started yet. */
+    /** Creates a cluster without starting it. */
     public interface Maker {
         SystemUnderTest make(Path directory) throws IOException;
     }
@@ -123,7 +123,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * The same for the containers of a Compose project.
+     * Starts the containers of a Compose project as the user's cluster, and lets other terminals find it.
      *
      * @param data where logs are kept; null for a directory that is deleted with the cluster
      */
@@ -157,7 +157,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** A cluster that was killed with SIGKILL had no time to remove its directory. */
+    /** Removes the temporary directory of a cluster that was killed with SIGKILL, and so could not remove it itself. */
     private static void tidy(StateFile.State left) {
         Path name = left.directory().getFileName();
         if (left.lifetime() == StateFile.Lifetime.TEMPORARY
@@ -173,7 +173,7 @@ public final class LocalCluster implements AutoCloseable {
         String secret = HexFormat.of().formatHex(random);
         system.start(START_PATIENCE);
         if (system instanceof MinosSystem minos) {
-            // After Ctrl-C, they are asked for their keys.
+            // The nodes must outlive Ctrl-C, because close() asks them whether they hold keys.
             minos.outlastShutdownHooks();
             letFirstLead();
         }
@@ -195,7 +195,10 @@ public final class LocalCluster implements AutoCloseable {
         watch.start();
     }
 
-    /** Instructions that say who leads are easier to follow. Where it cannot be had it is no harm. */
+    /**
+     * Tries to make the first node the leader, because instructions that name the leader are easier to follow. A
+     * failure does no harm.
+     */
     private void letFirstLead() throws InterruptedException {
         String first = system.nodes().get(0);
         String leader = system.cluster().leader();
@@ -231,7 +234,7 @@ public final class LocalCluster implements AutoCloseable {
         return system.nodes();
     }
 
-    /** Where clients reach a node. */
+    /** Returns the address at which clients reach a node. */
     public String address(String node) {
         if (system instanceof ComposeSystem containers) {
             InetSocketAddress address = containers.address(node);
@@ -253,7 +256,7 @@ public final class LocalCluster implements AutoCloseable {
         return system.cluster().process(node).describe();
     }
 
-    /** Injects a fault; the injection has the outcome. The fault stays active until it is healed. */
+    /** Injects a fault, which stays active until it is healed. The returned injection has the outcome. */
     Injection inject(Fault fault) {
         Injection injection = injector.inject(fault);
         if (injection.isInstalled()) {
@@ -269,7 +272,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Heals one fault, or all of them, the newest first; those that it healed. */
+    /** Heals one fault, or all of them if {@code id} is null, the newest first. Returns the faults that it healed. */
     List<Injection> heal(@Nullable Integer id) {
         List<Injection> healed = new ArrayList<>(inForce());
         Collections.reverse(healed);
@@ -280,13 +283,13 @@ public final class LocalCluster implements AutoCloseable {
             tell.accept("healed: " + injection.fault());
         }
         if (id == null) {
-            // What could be neither done nor undone is tried again.
+            // Retry the faults that could be neither injected nor undone.
             injector.healAll();
         }
         return healed;
     }
 
-    /** Stops all nodes and deletes everything that is not meant to be kept. Safe to call at any time. */
+    /** Stops all nodes and deletes everything that is not meant to be kept. It is safe to call at any time. */
     @Override
     public synchronized void close() throws IOException {
         if (closed) {
@@ -296,7 +299,7 @@ public final class LocalCluster implements AutoCloseable {
         down.countDown();
         boolean isKept = retention == Retention.ALWAYS || (retention == Retention.UNLESS_EMPTY && mayHaveKeys());
         IOException failed = new IOException("the cluster did not stop cleanly");
-        // The nodes first: what is broken need not be healed for them.
+        // Skip the injector, because nodes that are about to stop need no healing.
         parts.removeIf(part -> part == injector);
         List<AutoCloseable> newestFirst = new ArrayList<>(parts);
         Collections.reverse(newestFirst);
@@ -320,7 +323,10 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Only a consistent read proves that there are none, so a cluster without a quorum may have some. */
+    /**
+     * Returns whether the store may hold keys. Only a consistent read proves that it has none, so a cluster without a
+     * quorum may have some.
+     */
     private boolean mayHaveKeys() {
         for (String node : hasServed ? system.nodes() : List.<String>of()) {
             try (SystemClient client = system.client(node, KEYS_PATIENCE)) {
@@ -338,7 +344,7 @@ public final class LocalCluster implements AutoCloseable {
         try {
             Trees.remove(directory);
         } catch (IOException stays) {
-            // In the directory for temporary files, which is emptied without us, too.
+            // The directory is among the temporary files, which the operating system also cleans up.
         }
     }
 }

@@ -165,7 +165,7 @@ public final class StateFile {
                 && clusters().toRealPath().equals(data.getParent());
     }
 
-    /** The same for a cluster that was killed, if the user may not know where its data is; otherwise nothing. */
+    /** Returns lines on where the data of a killed cluster is, if the user may not know that; otherwise none. */
     public List<String> describeAbandoned() throws IOException {
         State left = parsed();
         if (left == null || left.isAlive() || !isNewData(left.directory())) {

@@ -1,6 +1,6 @@
 /**
- * One cluster of this user on this machine, for experiments: it runs in one process, which other terminals find by a
- * {@link dev.minos.testbed.local.StateFile} and talk to over loopback.
+ * Runs the user's one local cluster for experiments. The cluster runs in one process, which other terminals find
+ * through a {@link dev.minos.testbed.local.StateFile} and talk to over loopback.
  */
 @org.jspecify.annotations.NullMarked
 package dev.minos.testbed.local;

@@ -1,4 +1,6 @@
-/** Maelstrom's workloads and faults as a scenario. Start at {@code MaelstromOptions}. Not API. */
+/**
+ * Turns Maelstrom's workloads and faults into a scenario. Start at {@code MaelstromOptions}. The package is not API.
+ */
 @NullMarked
 package dev.minos.testbed.maelstrom;
 

@@ -53,7 +53,7 @@ public record Build(String classPath, Path archive, List<String> flags) {
         return Path.of(entry).toAbsolutePath().toString();
     }
 
-    /** The same with these flags of the JVM. */
+    /** Returns a copy of this build with these JVM flags. */
     public Build withFlags(String... more) {
         return new Build(classPath, archive, List.of(more));
     }

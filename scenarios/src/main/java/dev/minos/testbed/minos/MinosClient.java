@@ -30,11 +30,11 @@ import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of Minos' own nodes. It talks to its home node and follows that node's redirects, which are answers that
- * nothing has been done; so at most one node ever executes a request.
+ * A client of Minos' own nodes. It sends each request to its home node, and follows redirects. A redirect means that
+ * nothing was done, so at most one node ever executes a request.
  */
 public final class MinosClient implements SystemClient {
-    /** The error of an answer that says that the key is absent; any other 404 says that the path is wrong. */
+    /** The error in a 404 response for an absent key. Any other 404 means that the path is wrong. */
     private static final String NOT_FOUND = "not_found";
 
     private static final int MOST_REDIRECTS = 3;
@@ -53,7 +53,7 @@ public final class MinosClient implements SystemClient {
         this(home, homeAddress, timeout, InetSocketAddress::new, NodeAccess.OPEN);
     }
 
-    /** @param resolver of the host and port in a redirect */
+    /** @param resolver resolves the host and port of a redirect */
     MinosClient(
             String home,
             InetSocketAddress homeAddress,
@@ -70,7 +70,7 @@ public final class MinosClient implements SystemClient {
     @Override
     public Reply execute(Request request) {
         if (request instanceof Transaction transaction) {
-            // Both forms in turn, so that a run tests gets and compares alike.
+            // Alternate between the two forms, so that a run tests both gets and compares.
             form = form == Form.ATOMIC ? Form.OPTIMISTIC : Form.ATOMIC;
             return new MinosTransaction(transaction, form, this::execute).run();
         }
@@ -88,7 +88,7 @@ public final class MinosClient implements SystemClient {
         }
     }
 
-    /** One attempt, which follows redirects to the leader. Null if there are too many. */
+    /** Sends a request once, and follows redirects to the leader. Returns null if there are too many. */
     public HttpExchange.@Nullable Answer send(ClassicHttpRequest http) throws IOException {
         InetSocketAddress address = homeAddress;
         for (int hop = 0; hop <= MOST_REDIRECTS; hop++) {
@@ -107,7 +107,10 @@ public final class MinosClient implements SystemClient {
         return null;
     }
 
-    /** The one place that decides what an answer means. Whatever is not known to be harmless is unknown. */
+    /**
+     * Maps a response to ok, failed or indeterminate; no other method does. A change is indeterminate unless the
+     * response shows its outcome.
+     */
     public static Reply reply(Request request, HttpExchange.Answer answer) {
         long version = version(answer.headers().get("etag"));
         String node = answer.headers().get("minos-node");
@@ -163,13 +166,16 @@ public final class MinosClient implements SystemClient {
                 node);
     }
 
-    /** No answer came: a read has no effect anyway, everything else may have been done. */
+    /**
+     * Returns the reply for a request without a response. A read has failed, since it has no effect; a change is
+     * indeterminate.
+     */
     public static Reply unanswered(Request request, IOException trouble) {
         String reason = HttpExchange.reason(trouble);
         return request.changes() ? Reply.info(reason, null) : Reply.fail(reason, null);
     }
 
-    /** A missing node, which has no fields, if the body is not JSON. */
+    /** Parses the body. If it is not JSON, the result is a missing node, which has no fields. */
     private static JsonNode json(HttpExchange.Answer answer) {
         try {
             return JSON.readTree(answer.body());
@@ -191,7 +197,7 @@ public final class MinosClient implements SystemClient {
                 json.get("actual").isNull() ? null : json.get("actual").asText());
     }
 
-    /** {@code "117"}, as an ETag is written; -1 where there is none or it is no number. */
+    /** Parses an ETag such as {@code "117"}. Returns -1 if it is absent or not a number. */
     private static long version(@Nullable String etag) {
         if (etag == null || !VERSION.matcher(etag).matches()) {
             return -1;
@@ -199,14 +205,14 @@ public final class MinosClient implements SystemClient {
         return Long.parseLong(etag.substring(1, etag.length() - 1));
     }
 
-    /** For a path or a query. A slash is valid in both and stays. */
+    /** Encodes text for a path or a query. A slash is valid in both, and stays. */
     static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8)
                 .replace("+", "%20")
                 .replace("%2F", "/");
     }
 
-    /** Null for a request that the nodes do not support. */
+    /** Returns the HTTP form of a request, or null if the nodes do not support it. */
     private static @Nullable ClassicHttpRequest http(Request request) {
         if (request instanceof Request.Once once) {
             ClassicHttpRequest write = http(once.write());

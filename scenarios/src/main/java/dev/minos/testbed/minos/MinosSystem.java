@@ -57,13 +57,13 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
         this(number, directory, nodeOptions, seed, Rig.plain());
     }
 
-    /** The same with an environment that supports further faults. */
+    /** Creates a cluster on a rig that supports further faults. */
     public MinosSystem(int number, Path directory, Map<String, String> nodeOptions, long seed, Rig rig)
             throws IOException {
         this(number, directory, nodeOptions, seed, rig, Build.own());
     }
 
-    /** The same with nodes that are started from another build. */
+    /** Creates a cluster on this rig whose nodes are started from another build. */
     public MinosSystem(int number, Path directory, Map<String, String> nodeOptions, long seed, Rig rig, Build build)
             throws IOException {
         this(names(number, rig), directory, nodeOptions, seed, rig, build);

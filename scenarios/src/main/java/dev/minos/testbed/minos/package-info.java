@@ -1,4 +1,4 @@
-/** Minos' own nodes as a system under test. Start at {@link MinosSystem}. */
+/** Adapts Minos' own nodes to the contract of a system under test. Start at {@link MinosSystem}. */
 @NullMarked
 package dev.minos.testbed.minos;
 

@@ -59,7 +59,10 @@ public final class Choices {
         return best;
     }
 
-    /** The same for options in descending order of weight: each weighs {@code ratio} times the one before. */
+    /**
+     * Returns the least tried of options that are in descending order of weight. Each weighs {@code ratio} times the
+     * one before.
+     */
     public <T> T leastTried(String subject, List<T> options, double ratio) {
         return leastTried(subject, options, String::valueOf, option -> Math.pow(ratio, options.indexOf(option)));
     }

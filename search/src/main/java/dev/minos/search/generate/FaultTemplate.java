@@ -45,7 +45,7 @@ public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect eff
         /** Cuts off or stops a minority. */
         REMOVES,
         REMOVES_QUORUM,
-        /** The same, and the nodes restart. */
+        /** Stops a minority, whose nodes then restart. */
         CRASHES,
         CRASHES_QUORUM,
         /** Every node goes on, but worse. Such a fault widens the windows in which another one can strike. */

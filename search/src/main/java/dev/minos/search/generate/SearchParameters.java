@@ -112,7 +112,10 @@ public interface SearchParameters {
         /** A fault of a chain hits the established leader, and not another node. */
         double STRIKE_LEADER = 0.9;
 
-        /** The same for a leader that has just been elected. */
+        /**
+         * The probabilities with which a fault of a chain hits a leader that has just been elected, and not another
+         * node.
+         */
         List<Double> STRIKE_NEW_LEADER = List.of(0.4, 0.9);
 
         /** A chain removes a node by isolating it. */

@@ -26,11 +26,14 @@ public enum TrafficProfile {
     FILLING(1),
     /** A single lost write must show, so keys are mostly written once, or else read before they are written again. */
     LASTING(0.7),
-    /** The same in every episode, so that the disk calls recur: one writer at each node, which writes each key once. */
+    /**
+     * Every episode has identical traffic, so that the disk calls recur: one writer at each node, which writes each key
+     * once.
+     */
     TOUR(1),
     /** Requests for the same keys arrive together, for a moment. */
     BURST(3),
-    /** The same for long enough to meet a rare race. */
+    /** Requests for the same keys arrive together, for long enough to meet a rare race. */
     DENSE(6);
 
     private static final OperationKind WRITE = OperationKind.of("write");

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * A fault that cut links or stopped nodes, with what the cluster did meanwhile.
  *
- * @param left what this fault alone left of the cluster
+ * @param left the topology with only this fault active
  * @param leader the node that had last been seen to lead when the fault struck; empty if there was none
  * @param successors the other nodes that were elected while it was active
  * @param hasWrites whether a write was sent and acknowledged while it was active
@@ -41,12 +41,17 @@ record Disruption(FaultSpan fault, Topology left, String leader, List<String> su
         return removesLeader() && !successors.isEmpty() && hasWrites;
     }
 
-    /** A leader that is cut off goes on taking writes, so it returns with entries that no majority has. */
+    /**
+     * Returns whether the leader was replaced while it was cut off. Such a leader goes on taking writes, so it returns
+     * with entries that no majority has.
+     */
     boolean deposesByCut() {
         return failsOver() && impact().silencesLinks();
     }
 
-    /** Returns whether it struck while the other was active, so that the other's nodes had no time to catch up. */
+    /**
+     * Returns whether this fault struck while the other was active, so that the other's nodes had no time to catch up.
+     */
     boolean interrupts(Disruption other) {
         return other.fault.fromNanos() < fault.fromNanos() && fault.fromNanos() < other.fault.toNanos();
     }

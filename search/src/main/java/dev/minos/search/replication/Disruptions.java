@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** The faults and the changes of the leader in one run, from which {@link Situation}s are recognized. */
 public record Disruptions(List<Disruption> disruptions, List<RunEvents.Event> events) {
-    /** A run without a leader's status or without faults has no disruptions. */
+    /** Reads the disruptions of a run. A run without faults or without the leader's status has none. */
     public static Disruptions of(RunResult run, Timeline timeline) {
         long firstNanos =
                 timeline.faults().stream().mapToLong(FaultSpan::fromNanos).min().orElse(0);
@@ -82,7 +82,7 @@ public record Disruptions(List<Disruption> disruptions, List<RunEvents.Event> ev
         return disruptions.stream().anyMatch(test);
     }
 
-    /** Tests each fault together with each later one that struck while it was active. */
+    /** Returns whether some fault, paired with a later one that struck while it was active, passes the test. */
     boolean anyOverlap(BiPredicate<Disruption, Disruption> test) {
         return any(first -> any(second -> second.interrupts(first) && test.test(first, second)));
     }

@@ -19,44 +19,45 @@ import java.util.stream.Stream;
 
 /**
  * The states in which replication protocols break: who leads, who can hear whom, how the logs differ, and how a node
- * catches up. Each is recognized in what a run has recorded, whichever strategy drew it. They only measure a search, and
- * no fault aims at one. Sections are those of Ongaro's dissertation (Consensus: Bridging Theory and Practice, 2014).
+ * catches up. Each is recognized in what a run has recorded, whichever strategy drew it. Situations only measure a
+ * search, and no fault aims at one. Section numbers refer to Ongaro's dissertation (Consensus: Bridging Theory and
+ * Practice, 2014).
  */
 public enum Situation {
     /** A deposed leader may still serve reads (§6.4), and holds entries that must be overwritten (§3.5). */
     LEADER_CUT_OFF("the leader is cut off, and another node takes over"),
-    /** It wakes up with requests and timers from before the failover. */
+    /** A paused leader wakes up with requests and timers from before the failover. */
     LEADER_PAUSED("the leader is paused, and another node takes over"),
     LEADER_CRASHED("the leader crashes, and another node takes over"),
-    /** Entries of an earlier term are then on a majority without being committed (§3.6.2). */
+    /** Entries of an earlier term can be on a majority without being committed (§3.6.2). */
     SUCCESSOR_LOST("a new leader is lost before its predecessor has returned"),
-    /** Its follower acknowledges entries that no majority will have. */
+    /** The leader's follower acknowledges entries that no majority will have. */
     LEADER_IN_MINORITY("the leader keeps a follower in a minority, and the majority takes over"),
-    /** Its heartbeats prevent an election unless it steps down (§6.2). */
+    /** The leader's heartbeats prevent an election unless it steps down (§6.2). */
     LEADER_DEAF("the leader sends, but hears no node"),
     LEADER_MUTE("the leader hears, but reaches no node"),
-    /** A candidate then reaches voters that still hear a leader (§4.2.3, §9.6). */
+    /** A candidate reaches voters that still hear a leader (§4.2.3, §9.6). */
     PARTIAL_PARTITION("two nodes cannot reach each other, and a third reaches both"),
-    /** Several nodes then stand for election at once (§3.4). */
+    /** Several nodes become candidates at once (§3.4). */
     NO_MAJORITY("no node reaches a majority"),
-    /** It must not win (§3.6.1). */
+    /** The follower with the stale log must not win the election (§3.6.1). */
     STALE_VOTER("an election follows at once on the return of a follower that has missed writes"),
-    /** Its log is repaired while clients wait for it. */
+    /** The node's log is repaired while clients wait for it. */
     RETURNED_NODE_NEEDED("writes depend on a node that has only just returned"),
     MISSED_TERMS("a node misses two changes of the leader"),
-    /** It then passes on what it has received by catching up, as in ZOOKEEPER-4925. */
+    /** The new leader passes on what it received while catching up, as in ZOOKEEPER-4925. */
     CAUGHT_UP_NODE_LEADS("a node that has missed writes is elected later"),
-    /** It must not pass on the entries that it has had to overwrite (§3.5). */
+    /** The re-elected leader must not pass on the entries that it has had to overwrite (§3.5). */
     DEPOSED_LEADER_LEADS("a leader that was cut off and replaced is elected again"),
-    /** It recovers entries that no majority has, and must still give them up. */
+    /** The deposed leader recovers entries that no majority has, and must still give them up. */
     DEPOSED_LEADER_RESTARTED("a leader that was cut off and replaced restarts before it returns"),
-    /** A truncation or a snapshot must have reached its disk as a whole (§3.8, §5.1). */
+    /** A truncation or a snapshot must have reached the node's disk as a whole (§3.8, §5.1). */
     CAUGHT_UP_NODE_RESTARTED("a node that has missed writes returns, and restarts later"),
-    /** As in ZOOKEEPER-4785. */
+    /** An interrupted catch-up is the situation of ZOOKEEPER-4785. */
     CATCH_UP_INTERRUPTED("a node or its leader is lost while that node catches up"),
-    /** It must remember its term, its vote and its log (§3.8). */
+    /** The follower must remember its term, its vote and its log (§3.8). */
     FOLLOWER_RESTARTED("a follower restarts after it has missed writes"),
-    /** It replaces a log that may conflict with it (§5.1). */
+    /** The snapshot replaces a log that may conflict with it (§5.1). */
     SNAPSHOT_RECEIVED("a node catches up from a snapshot");
 
     private final String description;
@@ -65,7 +66,7 @@ public enum Situation {
         this.description = description;
     }
 
-    /** Journals store this name. */
+    /** Returns the name that journals store. */
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -8,7 +8,7 @@ import dev.minos.fault.internal.language.Risk;
 import dev.minos.scenario.internal.record.timeline.FaultSpan;
 import org.jspecify.annotations.Nullable;
 
-/** What a store is doing when it takes a step, the easiest to bring about first. */
+/** What a store is doing when it takes a step on its disk. The causes that are easiest to bring about come first. */
 enum Cause {
     LOAD,
     RESTART,

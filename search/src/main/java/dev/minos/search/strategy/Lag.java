@@ -21,22 +21,29 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A follower falls behind until it needs a snapshot, which it gets over a slow link while clients go on using it. Once that
- * has worked, it also loses power or is killed while it installs one, in turns with watchers if the store has watches.
+ * The strategy that lets a follower fall behind until it needs a snapshot, which it gets over a slow link while clients
+ * go on using it. Once that has worked, the follower also loses power or is killed while it installs one. If the store
+ * has watches, these crashes alternate with episodes that have watchers.
  */
 public final class Lag implements Strategy {
-    /** The writes that it misses: more than the frequent snapshot intervals, with several in a log entry. */
+    /**
+     * The fewest writes that the follower misses. They exceed the frequent snapshot intervals, even with several writes
+     * in a log entry.
+     */
     private static final int SHORTEST = 300;
 
-    /** More than 1,000 entries, which is a common snapshot interval. */
+    /** The most writes of the first lag. They exceed 1,000 entries, which is a common snapshot interval. */
     private static final int LONGEST_AT_FIRST = 1_200;
-    /** A store may keep thousands of entries behind its snapshot, as etcd does, so a lag that was too short is followed by this one. */
+    /**
+     * The writes of the lag that follows one that was too short. A store may keep thousands of entries behind its
+     * snapshot, as etcd does.
+     */
     private static final int LONGEST = 7_500;
 
     private static final int EARLY_CRASHES = 3;
     private static final long FSYNC_MILLIS = 100;
 
-    /** A lag is too costly to leave the moment to chance, so the crashes strike this many fsyncs in turn. */
+    /** The number of fsyncs that the crashes strike in turn. A lag is too costly to leave the moment to chance. */
     private static final int FSYNCS = 4;
 
     private static final String SLOW_TRANSFER = "60000B/s";
@@ -49,7 +56,7 @@ public final class Lag implements Strategy {
     private boolean isEnough;
     private boolean isHopeless;
 
-    /** Another job would only repeat the lag whose result decides the next one. */
+    /** Whether a lag is running. Its result decides the next lag, so another job would only repeat it. */
     private boolean awaitsResult;
 
     @Override
@@ -72,7 +79,10 @@ public final class Lag implements Strategy {
         return !mayWork ? 0 : hasUntried ? early : Share.LAG;
     }
 
-    /** A lag that was too short has tested no snapshot, so the longer one follows at once where writes are cheap. */
+    /**
+     * Returns whether a longer lag should follow at once. It does if the last was too short to test a snapshot, and
+     * writes are cheap.
+     */
     @Override
     public boolean isUrgent(DrawContext context, int episodesOfCluster) {
         return hasBegun && !isEnough && !context.profile().isHeavy();
@@ -109,7 +119,7 @@ public final class Lag implements Strategy {
         boolean isCrash = isEnough && canCrash(context) && !(canWatch && wasCrash);
         wasCrash = isCrash;
         if (isCrash) {
-            // Slow fsyncs stretch the moments in which only some of its files are new.
+            // Slow fsyncs stretch the moments in which only some of the follower's files are new.
             long patience = longest + 2 * context.failover() + 15_000;
             // The kinds take turns, and shift after each round so that each meets every fsync.
             List<FaultKind> kinds = crashKinds(context);
@@ -124,7 +134,8 @@ public final class Lag implements Strategy {
         if (!context.faults(FaultKind.THROTTLE).isEmpty()) {
             steps.add(When.then(0).inject(Fault.parse("throttle all>" + node + " " + SLOW_TRANSFER), TRANSFER_MILLIS));
         }
-        // A watch is the one request that lasts through an installation. Registers show more else, so they go first.
+        // A watch is the one request that lasts through an installation. Registers reveal more otherwise, so they go
+        // first.
         boolean watches = hasBegun && canWatch;
         hasBegun = true;
         return new Draft(TrafficProfile.FILLING, steps, watches ? List.of(WorkloadSource.WATCH) : List.of());

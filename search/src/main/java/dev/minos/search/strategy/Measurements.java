@@ -23,12 +23,15 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads from the result of an episode what a {@link StoreProfile} learns. Times are in milliseconds. */
+/** Extracts from the result of an episode the measurements for a {@link StoreProfile}. Times are in milliseconds. */
 public final class Measurements {
-    /** A new leader may be seen so much later than it serves. */
+    /** How much later than its first served request a new leader may show in the statuses. */
     private static final long STATUS_LAG = 1_000;
 
-    /** The reasons that a longer episode would remove. A mode that is undecided or read no write has none, and counts too. */
+    /**
+     * The reasons for an inconclusive episode that a longer one would remove. A mode that is undecided or read no write
+     * gives no reason, and also counts as lack of time.
+     */
     private static final Set<Clause.Kind> LACK_OF_TIME = Set.of(Clause.Kind.TOO_FEW_READS, Clause.Kind.TOO_SHORT);
 
     private Measurements() {}
@@ -53,7 +56,7 @@ public final class Measurements {
                         && cluster.process(node).lives().hasMetError());
     }
 
-    /** The moments at which a node was seen to become the leader. */
+    /** Returns the moments at which a node was seen to become the leader. */
     public static List<Long> changes(RunEvents events) {
         return events.events().stream()
                 .filter(event -> event.kind().equals(Trigger.Event.NEW_LEADER.text()))
@@ -67,8 +70,9 @@ public final class Measurements {
     }
 
     /**
-     * Why an episode of chains tested too little; null if it tested enough. Its faults are too brief for each to demand
-     * service, but a store whose leader never changed, or that served no client after a change, has shown nothing.
+     * Returns why an episode of chains tested too little, or null if it tested enough. Its faults are too brief for
+     * each to demand service, but a store whose leader never changed, or that served no client after a change, has
+     * shown nothing.
      */
     public static @Nullable String gap(List<Window> windows, List<Long> changes, boolean reportsLeader) {
         if (reportsLeader && changes.isEmpty()) {
@@ -84,7 +88,10 @@ public final class Measurements {
         return hasServed ? null : "No write succeeded during the faults that followed the first change of the leader.";
     }
 
-    /** A restart lasts until the node serves, so only the shortest did not wait for an election too. Returns 0 if there was none. */
+    /**
+     * Returns the duration of the shortest restart, or 0 if there was none. A restart lasts until the node serves, so
+     * longer ones may include an election.
+     */
     public static long restart(RunEvents events) {
         return events.events().stream()
                 .filter(event -> event.kind().equals(Trigger.Event.RESTART.text()))
@@ -100,7 +107,7 @@ public final class Measurements {
                 .map(Clause::kind)
                 .toList();
         if (gaps.contains(Clause.Kind.TOO_FEW_WRITES)) {
-            // The warm-up waits for writes, so the clients' timeout was too short, and not the episode.
+            // The warm-up waits for writes, so it was the clients' timeout that was too short, and not the episode.
             return Pace.TOO_FEW_WRITES;
         }
         boolean wasShort = result.cause() == Cause.INCONCLUSIVE && LACK_OF_TIME.containsAll(gaps);
@@ -108,8 +115,8 @@ public final class Measurements {
     }
 
     /**
-     * An election takes the lower quartile of the times from the loss of nodes to a change of the leader while they were away;
-     * longer ones include split votes. Returns 0 if there was none.
+     * Estimates the duration of an election, or returns 0 if there was none. The estimate is the lower quartile of the
+     * times from the loss of nodes to a change of the leader while they were away; longer times include split votes.
      */
     public static long election(List<Window> windows, List<Long> changes) {
         List<Long> times = new ArrayList<>();
@@ -124,13 +131,19 @@ public final class Measurements {
         return times.isEmpty() ? 0 : times.stream().sorted().toList().get(times.size() / 4);
     }
 
-    /** A cut of single links may leave a leader that is neither replaced nor able to serve. */
+    /**
+     * Returns whether the fault takes whole nodes away. A cut of single links may leave a leader that is neither
+     * replaced nor able to serve.
+     */
     private static boolean removesNodes(Window window) {
         return Impact.of(window.fault()).stopsNodes()
                 || Set.of("isolate", "partition").contains(FaultKind.verbOf(window.fault()));
     }
 
-    /** The first fault may show a failover. The changes are null if the store does not report its leader. */
+    /**
+     * Measures the failover during the first fault, if there was one. {@code changes} is null if the store does not
+     * report its leader.
+     */
     public static Failover failover(RunResult run, @Nullable List<Long> changes, StoreProfile known, long longest) {
         // A patient client would measure its own timeout, and a second fault the two together.
         List<Window> windows = run.windows();

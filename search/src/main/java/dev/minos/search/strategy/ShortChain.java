@@ -73,14 +73,17 @@ public enum ShortChain {
             c -> c.first(c.hit("it", ISOLATE), c.patience)
                     .add(c.hit("other-2", ISOLATE), instead(0).on(NEW_LEADER, c.delays(2, 10), c.patience), c.patience)
                     .add(c.hit("it", ISOLATE), instead(c.delays(1, 6)), c.elections(2, 3))),
-    /** The same, right after it has acknowledged a write with the help of that log. */
+    /** The new leader is cut off right after it has acknowledged a write with the help of the old leader's log. */
     ACKNOWLEDGED_REPAIR(
             3,
             Set.of(Aid.SLOW_LINKS),
             c -> c.first(c.hit("it", ISOLATE), c.patience)
                     .add(c.hit("other-2", ISOLATE), instead(0).on(NEW_LEADER, c.delays(0.1, 4), c.patience), c.patience)
                     .add(c.hit("it", ISOLATE), instead(c.delays(1, 1.5)).on(WRITE, 0, c.patience), c.elections(2, 3))),
-    /** The same, and what is left of the cluster restarts with the half-repaired log. */
+    /**
+     * The new leader is cut off after it has acknowledged a write with the help of the old leader's log, and the rest
+     * of the cluster restarts with that log half repaired.
+     */
     RESTARTED_REPAIR(
             1.5,
             Set.of(Aid.SLOW_LINKS, Aid.LONG_LOGS),

@@ -1,4 +1,4 @@
-/** The ways in which a search draws faults at random, each a {@code Strategy}. */
+/** Holds the strategies with which a search draws random faults. Each implements {@code Strategy}. */
 @NullMarked
 package dev.minos.search.strategy;
 

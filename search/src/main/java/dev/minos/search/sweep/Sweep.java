@@ -36,19 +36,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records a {@link Tour} of the store, and then strikes each of its calls with each fault, one trial an episode, as
+ * Records a {@link Tour} of the store, and then strikes each of its calls with each fault, one trial per episode, as
  * SQLite's I/O error tests and ALICE (OSDI 2014) do. It has clusters of its own, so that its calls recur.
  */
 public final class Sweep implements Strategy {
 
-    /** A search that finds little left to do repeats trials up to this number, which its verdict needs. */
+    /** The number of trials that the verdict of a search needs. A search that finds fewer left to do repeats trials. */
     private static final int LEAST_TESTED = 3;
 
-    /** The first also ends in a power failure, so the kill adds more than the third. */
+    /**
+     * The order of the faults that go ahead. The first also ends in a power failure, so the kill adds more than the
+     * third does.
+     */
     private static final List<SweepFault> AHEAD =
             List.of(SweepFault.ERROR_AND_RETRY, SweepFault.ERROR_AND_KILL, SweepFault.ERROR_AND_POWER);
 
-    /** The data of more trials would slow down each recovery and operation. */
+    /** The number of trials on one cluster. The data of more trials would slow down each recovery and operation. */
     private static final int TRIALS_OF_A_CLUSTER = 12;
 
     private final Log log;
@@ -73,10 +76,10 @@ public final class Sweep implements Strategy {
     private int tested;
 
     /**
-     * The part of a sweep that one search has.
+     * The part of a sweep that one search runs.
      *
-     * @param shard from 1
-     * @param build the store's, as the user names it
+     * @param shard the number of this part, from 1
+     * @param build the store's build, as the user names it
      */
     public record Part(int shard, int shards, String build) {
         public static final Part WHOLE = new Part(1, 1, "");
@@ -87,12 +90,12 @@ public final class Sweep implements Strategy {
         }
     }
 
-    /** Takes what a later search needs to continue the sweep. The tour comes before its attempts. */
+    /** Receives what a later search needs to continue the sweep. The tour comes before its attempts. */
     public record Log(Consumer<Tour> tours, Consumer<Attempt> attempts) {}
 
     /**
-     * @param context that of the first of the clusters
-     * @param clusters it uses the first on which the store serves
+     * @param context the context of the first of the clusters
+     * @param clusters the settings to try; the sweep uses the first on which the store serves
      */
     public Sweep(CrashPoints.Rules rules, Part part, DrawContext context, List<ClusterSettings> clusters, Log log) {
         this.log = log;
@@ -124,7 +127,8 @@ public final class Sweep implements Strategy {
                 .ifPresent(latest -> {
                     round = latest.tour().round() + 1;
                     List<Trial> own = latest.trials().filter(part::has).toList();
-                    // Alone, a tour that lacks a phase cannot pass, and the user may have removed the cause.
+                    // A sweep that runs alone cannot pass if its tour lacks a phase. It starts anew, since the user may
+                    // have removed the cause.
                     boolean canPass =
                             !rules.isAlone() || latest.tour().unrecorded().isEmpty();
                     continued =
@@ -132,7 +136,7 @@ public final class Sweep implements Strategy {
                 });
     }
 
-    /** Empty until the tour has been recorded. */
+    /** Returns the tour, or empty until it has been recorded. */
     Optional<Tour> tour() {
         return Optional.ofNullable(record).map(SweepRecord::tour);
     }
@@ -204,7 +208,10 @@ public final class Sweep implements Strategy {
                                 .thenComparingInt(trial -> rank(trial, known)));
     }
 
-    /** An ordinary search may end long before its sweep, so there the errors of the key calls go ahead of all else. */
+    /**
+     * Returns whether a trial precedes all others. An ordinary search may end long before its sweep, so it tries errors
+     * at the most important calls first.
+     */
     private boolean goesAhead(Trial trial) {
         return isKey(trial.call()) && trial.fault().isError() && !rules.isAlone();
     }
@@ -214,7 +221,10 @@ public final class Sweep implements Strategy {
                 || (call.trigger().startsWith("fsync ") && !call.phase().isRecovery());
     }
 
-    /** Every call gets one fault before any gets a second, and key calls and reads come first. */
+    /**
+     * Returns a trial's rank, of which the lowest runs first. Every call gets one fault before any gets a second, and
+     * the most important calls and the reads come first.
+     */
     private int rank(Trial trial, SweepRecord known) {
         Tour.Call call = trial.call();
 

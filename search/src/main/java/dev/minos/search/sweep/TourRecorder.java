@@ -31,7 +31,7 @@ final class TourRecorder {
     private long longestNanos;
     private boolean hasPaddedValues;
 
-    /** @param clusters it uses the first on which the store serves */
+    /** @param clusters the settings to try; the recorder uses the first on which the store serves */
     TourRecorder(
             List<String> operations, List<SweepFault> faults, DrawContext context, List<ClusterSettings> clusters) {
         this.faults = faults;
@@ -75,7 +75,10 @@ final class TourRecorder {
         recording.put(draft, phase);
     }
 
-    /** Recordings with short values do not show the calls that padded ones cause. */
+    /**
+     * Discards the recordings once values are padded, because short values do not show the calls that padded ones
+     * cause.
+     */
     private void forgetShortValues() {
         if (facts.values() == StoreFacts.Values.PADDED && !hasPaddedValues) {
             hasPaddedValues = true;
@@ -92,7 +95,7 @@ final class TourRecorder {
     boolean ended(Draft draft, CrashRecord run) {
         forgetShortValues();
         Phase phase = recording.remove(draft);
-        // During the probe, another job could complete the tour with short values.
+        // While value sizes are probed, another job could complete the tour with short values.
         if (phase == null || facts.values() == StoreFacts.Values.BEING_PROBED) {
             return false;
         }

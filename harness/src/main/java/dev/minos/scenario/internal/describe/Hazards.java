@@ -21,13 +21,16 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Which faults may cost a cluster of so many nodes its acknowledged writes, by its own account. */
+/**
+ * Decides which faults may make a cluster of this size lose acknowledged writes, according to the store's own promises.
+ */
 public record Hazards(Promises promises, int nodes) {
     /**
-     * What the fault risks beyond the promises.
+     * Returns the hazards of a fault that the store does not promise to survive.
      *
      * @param beside the faults that may be active at the same time
-     * @param together those of them that are in the same step. A failover that others cause is recognized in the run
+     * @param together the faults of {@code beside} that are in the same step. A failover that the others cause is
+     *     recognized during the run
      */
     private Set<Hazard> of(Fault fault, List<Fault> beside, List<Fault> together) {
         long stranded = Stream.concat(Stream.of(fault), together.stream())
@@ -35,7 +38,7 @@ public record Hazards(Promises promises, int nodes) {
                 .flatMap(Hazards::stranded)
                 .distinct()
                 .count();
-        // Without more followers than these, the leader may step down or be replaced.
+        // A leader that loses more than a minority of its followers may step down or be replaced.
         boolean sparesLeader = aimsAtFollowers(fault)
                 && FaultKind.of(fault) != FaultKind.TRANSFER
                 && stranded <= Math.max(1, (nodes - 1) / 2);
@@ -60,7 +63,7 @@ public record Hazards(Promises promises, int nodes) {
         return risked;
     }
 
-    /** All that its faults risk beyond the promises. */
+    /** Returns the hazards of all faults of a scenario that the store does not promise to survive. */
     public Set<Hazard> of(Scenario scenario) {
         Set<Hazard> all = EnumSet.noneOf(Hazard.class);
         List<Fault> unused =
@@ -69,9 +72,10 @@ public record Hazards(Promises promises, int nodes) {
     }
 
     /**
-     * Tests the faults of a scenario in their order. Those of a plan may overlap, and so may those of one step.
+     * Returns a predicate that accepts the faults within the promises. It must get the scenario's faults in their
+     * order, because the faults of a plan may overlap, and so may those of one step.
      *
-     * @param beyond gets the reason for each fault that does not pass
+     * @param beyond receives the hazards of each rejected fault
      */
     public Predicate<Fault> within(Scenario scenario, Consumer<Hazard> beyond) {
         List<Fault> earlier = new ArrayList<>();
@@ -104,7 +108,10 @@ public record Hazards(Promises promises, int nodes) {
                 : fault.patterns().stream().allMatch(link -> isFollower(link.from()) || isFollower(link.to()));
     }
 
-    /** The followers that may lose touch with their leader. Each use of the role may draw another. */
+    /**
+     * Returns the followers that may lose contact with their leader. Each use of the role {@code follower} may pick
+     * another node.
+     */
     private static Stream<?> stranded(Fault fault) {
         Stream<Target> ends = fault.patterns().isEmpty()
                 ? fault.targets().stream()
@@ -122,7 +129,7 @@ public record Hazards(Promises promises, int nodes) {
                                 .allMatch(node -> Alias.isFixed(node) && !node.equals(Alias.FIRST_LEADER)));
     }
 
-    /** How many nodes the fault may restart at once. */
+    /** Returns how many nodes the fault may restart at once. */
     private int crashed(Fault fault) {
         FaultKind kind = FaultKind.of(fault);
         if (!kind.impact().mayRestartNodes()) {

@@ -65,7 +65,10 @@ public record TrafficKinds(Set<String> all, Set<String> nodeLocal) {
         return served(scenario, scenario.nodes());
     }
 
-    /** The same kinds, of the groups with at least so many clients. */
+    /**
+     * Returns the kinds of request that a healthy cluster must serve, counting only groups with at least this many
+     * clients.
+     */
     public static Set<String> served(Scenario scenario, int leastClients) {
         Workload workload = scenario.workload();
         return workload.groups().stream()

@@ -18,7 +18,7 @@ final class AcknowledgedWrites implements Consumer<RecordedEvent> {
     /** The processes whose open operation is a write that was invoked since the reset. */
     private final Set<Integer> writing = new HashSet<>();
 
-    /** The same, whenever it was invoked. */
+    /** The processes whose open operation is a write, including writes invoked before the reset. */
     private final Set<Integer> inFlight = new HashSet<>();
 
     private final WorkloadKind kind;

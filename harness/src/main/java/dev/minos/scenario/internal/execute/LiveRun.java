@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The sources of a run's live view.
+ * The sources from which a {@link RunView} reads the state of a run in progress.
  *
  * @param nanos the run's clock
  * @param heal heals every active fault

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a fault schedule while clients run. Belongs to one thread. It ends when its time is over, when what it is to
- * bring about has been seen, or when the run is interrupted; everything it broke is healed by then.
+ * Injects the faults of a scenario while the clients run. It ends when the time is over, when the intended violation
+ * has been seen, or when the run is interrupted, and has healed its faults by then. It belongs to one thread.
  */
 public final class Nemesis {
     private static final Duration LEADER_PATIENCE = Duration.ofSeconds(10);
@@ -36,7 +36,10 @@ public final class Nemesis {
     private static final Duration AFTER_FAILOVER = Duration.ofSeconds(1);
 
     private static final int WRITES_BETWEEN_ROUNDS = 5;
-    /** A cluster that takes no write after a round gets long enough for that to count as a stall. */
+    /**
+     * The time beyond the recovery deadline that a cluster gets to accept writes after a round, so that a longer wait
+     * counts as a stall.
+     */
     private static final Duration BEYOND_A_STALL = Duration.ofSeconds(2);
 
     private static final long GLANCE_NANOS = Duration.ofMillis(50).toNanos();
@@ -48,14 +51,14 @@ public final class Nemesis {
     private final Supplier<@Nullable String> leader;
     private final BooleanSupplier seen;
     private final Conditions conditions;
-    /** Those of the current round, or of the first pass through a schedule. */
+    /** The deviations from the plan in the current round, or in the first pass through a schedule. */
     private final List<String> deviations = new ArrayList<>();
-    /** Those of the last step. */
+    /** The injections of the latest step. */
     private List<Injection> last = List.of();
 
     /**
-     * @param leader the leader at the moment, or null
-     * @param seen whether the faults have brought about what they should; asked after each round
+     * @param leader returns the current leader, or null
+     * @param seen returns whether the faults have caused the intended violation; it is asked after each round
      */
     Nemesis(
             Injector injector,
@@ -73,7 +76,10 @@ public final class Nemesis {
         this.seen = seen;
     }
 
-    /** Injects the scenario's faults for its time. Returns a clause for each late step, unless a round had none. */
+    /**
+     * Injects the scenario's faults for its time. Returns a clause for each late step, unless some round ran as
+     * planned.
+     */
     List<String> follow(Scenario scenario, long seed, EventMonitor events) {
         injector.observe(events);
         events.beginFaults();
@@ -94,7 +100,7 @@ public final class Nemesis {
         return hasRunAsWritten ? List.of() : late;
     }
 
-    /** Gives the clients time to see what a round has done, and returns whether another can follow. */
+    /** Gives the clients time to observe the effects of a round, and returns whether another round can follow. */
     private boolean recovers(Timing timing) {
         pass(
                 timing.quiet(),
@@ -102,7 +108,7 @@ public final class Nemesis {
         return !hasEnded.getAsBoolean() && writes.count() >= WRITES_BETWEEN_ROUNDS && !seen.getAsBoolean();
     }
 
-    /** Returns whether each step of the plan took effect. */
+    /** Runs one round, and returns for each step of the plan whether it took effect. */
     private List<Boolean> round(Scenario scenario, long seed, EventMonitor events) {
         if (lines(scenario).flatMap(line -> Alias.in(line).stream()).anyMatch(Alias::isFixed)) {
             Optional.ofNullable(awaitLeader()).ifPresent(events::bind);
@@ -130,7 +136,10 @@ public final class Nemesis {
                 scenario.schedule().stream().flatMap(step -> step.faults().stream()));
     }
 
-    /** The schedule once, however long healing takes, then again and again until its next step does not fit into the time. */
+    /**
+     * Runs the schedule once, however long healing takes, and then repeats it until its next step does not fit into the
+     * time.
+     */
     private void repeat(List<Step> schedule, long deadline, SplittableRandom seeds) {
         for (boolean again = false; !hasEnded.getAsBoolean(); again = true) {
             for (List<Step> group : TriggeredSteps.groups(schedule)) {
@@ -144,7 +153,8 @@ public final class Nemesis {
                 if (triggered == null) {
                     perform(step, seeds.nextLong());
                 } else if (again) {
-                    // A trigger has had its turn, so the end of the time ends its wait without a complaint.
+                    // The trigger had its chance in the first pass, so it is no deviation if the time ends while it
+                    // waits.
                     BooleanSupplier isOver = () -> hasEnded.getAsBoolean()
                             || (System.nanoTime() > deadline && injector.open().isEmpty());
                     runner(seeds.nextLong(), isOver).follow(triggered, Timing.ENDLESS);
@@ -170,7 +180,7 @@ public final class Nemesis {
             draw(step, step.drawn(), seed);
             return;
         }
-        // What could not be undone then may be undone now.
+        // A fault of the previous step that could not be healed may be healable now.
         last.forEach(Injection::close);
         step.faults().forEach(this::prepare);
         conditions.awaitServingLeader(step, leader);
@@ -205,7 +215,9 @@ public final class Nemesis {
         }
     }
 
-    /** Waits for the time, and then for the condition, up to its limit. */
+    /**
+     * Waits for {@code time}, and then until enough writes are acknowledged or the limit of {@code until} is reached.
+     */
     private void pass(Duration time, Step.@Nullable Until until) {
         writes.reset();
         passFrom(System.nanoTime(), time, until);
@@ -233,7 +245,7 @@ public final class Nemesis {
         return new PlanRunner(injector, seed, isOver, fault -> prepare(fault.line()));
     }
 
-    /** Between two leaders a fault that is aimed at the leader would hit nobody. */
+    /** Waits for a leader if the fault depends on one, because during an election it would hit no node. */
     private void prepare(String line) {
         if (Targets.dependOnTheCurrentLeader(Fault.parse(line))) {
             awaitLeader();

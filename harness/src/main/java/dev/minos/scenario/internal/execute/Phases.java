@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The time in which the clients run: warm-up, faults, and quiet. Belongs to the thread of the run. */
+/** Runs the phases in which the clients work: warm-up, faults and quiet time. It belongs to the thread of the run. */
 record Phases(
         RunFacts run,
         RunState state,
@@ -86,7 +86,7 @@ record Phases(
         }
     }
 
-    /** Null for a run that nothing but a violation ends early. */
+    /** Starts a monitor that ends the run at a failure. Returns null if only a violation may end this run early. */
     private @Nullable StopMonitor monitor(SystemUnderTest system, Clients clients) {
         boolean isEndless = run.scenario().timing().endless();
         boolean endsAtCrash = run.policy().endsAtCrash();

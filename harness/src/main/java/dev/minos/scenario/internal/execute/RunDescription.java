@@ -21,7 +21,7 @@ final class RunDescription {
     private RunDescription() {}
 
     /**
-     * Writes the file. A run does so when it is made, when its clients start, and when it has ended.
+     * Writes the file. A run calls this method when it is created, when its clients start, and when it has ended.
      *
      * @param begunNanos when the clients started, on the run's clock; 0 before that
      * @param endedNanos when they were told to stop; 0 before that
@@ -63,7 +63,7 @@ final class RunDescription {
         AtomicFiles.write(run.directory().run(), RunJson.pretty(root));
     }
 
-    /** What a later check needs to ask the workload's checker the same questions. */
+    /** Adds the fields that a later check needs to call the workload's checker with the same arguments. */
     private static void addWorkload(ObjectNode root, Workload workload) {
         root.put("keys", workload.keys());
         new TreeMap<>(workload.kind().settings()).forEach(root.putObject("settings")::put);

@@ -38,8 +38,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a run in which there is a cluster: it is started, driven by clients, broken, healed, and asked at the end,
- * and all of it is recorded. {@link #observe} belongs to one thread and is called once.
+ * Executes the part of a run that needs a cluster. It starts the cluster, runs the clients, injects and heals the
+ * faults, makes the final checks, and records all of that. One thread calls {@link #observe}, once.
  */
 public final class RunExecution {
     private static final Duration START_PATIENCE = Duration.ofSeconds(60);
@@ -53,7 +53,10 @@ public final class RunExecution {
     private final RunState state;
     private final NodeFailures failures;
     private final FaultOutcomes outcomes;
-    /** What counts while a run without end goes on; null in others, whose history is counted afterwards. */
+    /**
+     * Counts the operations of an endless run as they complete. It is null in other runs, whose history is counted
+     * afterwards.
+     */
     private final @Nullable RunningTally tally;
 
     private final AcknowledgedWrites writes;
@@ -66,7 +69,9 @@ public final class RunExecution {
     private @Nullable Saturation saturation;
     private String silentLinks = "";
 
-    /** @param parts the first one's scenario names the faults, and its directory gets what is recorded of the cluster */
+    /**
+     * @param parts one for each workload; the first names the faults, and its directory gets the records of the cluster
+     */
     public RunExecution(List<RunPart> parts, Systems systems, RunDisplays displays) {
         this.systems = systems;
         this.displays = displays;
@@ -96,7 +101,7 @@ public final class RunExecution {
                 : null;
     }
 
-    /** What each workload has observed, in order. */
+    /** Executes the run, and returns the observations of each workload, in order. */
     public List<Observed> observe(MachineLoad machine) throws IOException, InterruptedException {
         try (processes;
                 FaultLog faults = FaultLog.create(run.directory().faults(), run.clock());
@@ -149,7 +154,7 @@ public final class RunExecution {
         }
     }
 
-    /** The machine's load while the clients ran; null if they did not, or it could not be measured. */
+    /** Returns the machine's load while the clients ran, or null if they did not run or it could not be measured. */
     public @Nullable Saturation saturation() {
         return saturation;
     }
@@ -175,7 +180,7 @@ public final class RunExecution {
         return workloads.all().get(part).baseline();
     }
 
-    /** A sentence on the links that carried nothing after they were healed; may be empty. */
+    /** Returns a sentence on the links that carried nothing after they were healed, or an empty string. */
     public String silentLinks() {
         return silentLinks;
     }
@@ -217,7 +222,7 @@ public final class RunExecution {
             outcomes.add(entry);
             sampler.expectChange();
             if (system.isExternal() && entry.phase() == FaultLog.Phase.FAILED) {
-                // Somebody's cluster gets no further fault while its state is in doubt.
+                // An external cluster gets no further fault while its state is in doubt.
                 state.enough();
             }
             if (supervisor.deadline().isMissed()) {
@@ -230,7 +235,9 @@ public final class RunExecution {
         });
     }
 
-    /** Whether the cluster serves; it need not when somebody stops the run meanwhile. */
+    /**
+     * Starts the cluster and measures its baseline. Returns false if the start failed because the run was interrupted.
+     */
     private boolean started() throws IOException, InterruptedException {
         try {
             long before = System.nanoTime();
@@ -259,7 +266,10 @@ public final class RunExecution {
         }
     }
 
-    /** A workload begins just before its own set-up, so that another's does not count as its stall. */
+    /**
+     * Starts the workloads' clocks. Each starts just before its own set-up, so that another's set-up does not count as
+     * its stall.
+     */
     private void begin(FaultLog faults, MachineLoad machine) throws IOException, InterruptedException {
         for (WorkloadExecution companion : workloads.companions()) {
             companion.begin();
@@ -271,7 +281,9 @@ public final class RunExecution {
         }
     }
 
-    /** Clients and faults, then everything healed, then the final checks. Returns the testbed's failures. */
+    /**
+     * Runs the clients and the faults, heals everything, and makes the final checks. Returns the testbed's failures.
+     */
     private List<String> drive(FaultLog faults, EventMonitor events, MachineLoad machine)
             throws IOException, InterruptedException {
         List<String> troubles = new ArrayList<>();
@@ -290,7 +302,7 @@ public final class RunExecution {
             saturation = load.read();
             workloads.concurrently(WorkloadExecution::stop);
             Stream.ofNullable(failures.shortage()).forEach(troubles::add);
-            // What could not be undone while the clients ran may be undone now.
+            // A fault that could not be healed while the clients ran may be healable now.
             injector.healAll();
             isBroken = !injector.open().isEmpty();
         }

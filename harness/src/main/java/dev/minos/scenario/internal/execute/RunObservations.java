@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Collects what a run has observed beside its history, after the final checks. Belongs to the thread of the run. */
+/** Collects what a run has observed beside its history, after the final checks. It belongs to the thread of the run. */
 record RunObservations(
         RunFacts run,
         SystemUnderTest system,
@@ -58,7 +58,10 @@ record RunObservations(
                 hadDiskFault());
     }
 
-    /** The timeline of an endless run has forgotten its faults. */
+    /**
+     * Returns whether a fault acted on a simulated disk. An endless run forgets old faults, so its scenario is asked
+     * instead.
+     */
     private boolean hadDiskFault() {
         return (run.policy().endless()
                         ? run.scenario().faults().stream().map(FaultKind::of)

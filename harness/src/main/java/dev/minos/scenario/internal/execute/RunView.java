@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A run in progress, for observers that may also intervene. Safe for use by many threads. */
+/** A run in progress, for observers that may also intervene. It is thread-safe. */
 public final class RunView {
     private final Scenario scenario;
     private final RunState state;
@@ -30,7 +30,9 @@ public final class RunView {
     /** One fault; {@code toNanos} is -1 until it is healed. Times count from the start of the run. */
     public record FaultSpan(int id, String fault, long fromNanos, long toNanos) {}
 
-    /** The current state of a link: {@code cut}, {@code troubled} or nothing; and what has crossed it so far. */
+    /**
+     * The state of a link, which is {@code cut}, {@code troubled} or empty, and the bytes that have crossed it so far.
+     */
     public record LinkState(String from, String to, String trouble, long bytes) {}
 
     public Scenario scenario() {
@@ -45,27 +47,27 @@ public final class RunView {
         return state.phase();
     }
 
-    /** The run's clock, by which faults are dated. */
+    /** Returns the current time on the run's clock, which also dates the faults. */
     public long nowNanos() {
         return run.nanos().getAsLong();
     }
 
-    /** Since clients started. */
+    /** Returns the time since the clients started. */
     public Duration elapsed() {
         return state.elapsed();
     }
 
-    /** The planned duration of the scenario's phases; starting and stopping the cluster takes extra time. */
+    /** Returns the planned duration of the scenario's phases; starting and stopping the cluster takes extra time. */
     public Duration expected() {
         return scenario.length();
     }
 
-    /** The latest status of each node; nodes that do not respond are missing. */
+    /** Returns the latest status of each node; nodes that do not respond are missing. */
     public Map<String, NodeStatus> statuses() {
         return run.statuses().get();
     }
 
-    /** By read mode and {@code write}. */
+    /** Returns the current readings of the traffic, by read mode and {@code write}. */
     public Map<String, Meter.Reading> readings() {
         return state.meter().read();
     }
@@ -80,7 +82,7 @@ public final class RunView {
                 .toList();
     }
 
-    /** Faults that did not apply, had no verified effect or were healed by hand, a sentence each. */
+    /** Returns a sentence for each fault that did not apply, had no verified effect or was healed by hand. */
     public List<String> troubles() {
         return run.outcomes().troubles();
     }
@@ -105,7 +107,7 @@ public final class RunView {
         return links;
     }
 
-    /** The verdict so far on the reads of each mode, lagging slightly behind the clients; empty at first. */
+    /** Returns the verdict so far on the reads of each mode, lagging slightly behind the clients; empty at first. */
     public Map<String, OnlineVerdict> verdictsSoFar() {
         return run.verdicts().get();
     }

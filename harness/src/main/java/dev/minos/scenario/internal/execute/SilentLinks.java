@@ -15,8 +15,8 @@ import java.util.TreeMap;
 
 /**
  * Finds the links that the nodes used, but not after the last fault of the link or of one of its nodes was healed. The
- * counters include the probes that verify faults, so only samples that cannot contain one count. Safe for use by many
- * threads.
+ * counters include the probes that verify faults, so only samples that cannot contain one count. The class is
+ * thread-safe.
  */
 final class SilentLinks {
     private static final long LEAST_SILENCE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -32,7 +32,7 @@ final class SilentLinks {
         private long firstUsedNanos = NEVER;
         private long firstProbedNanos = NEVER;
         private long healedNanos = NEVER;
-        /** The first sample after healing, if the count has not changed since. */
+        /** The time of the first sample after healing, if the byte count has not changed since. */
         private long silentFromNanos = NEVER;
     }
 
@@ -76,7 +76,7 @@ final class SilentLinks {
         });
     }
 
-    /** A sentence for the verdict; empty if no link is silent. */
+    /** Returns a sentence for the verdict, or an empty string if no link is silent. */
     synchronized String remark() {
         List<Map.Entry<Link, Use>> silent =
                 uses.entrySet().stream().filter(one -> isSilent(one.getValue())).toList();

@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scenarios of a suite, one after the other. {@link #run} belongs to one thread; {@link #interrupt} may come from
- * any: it ends the scenario that runs and starts no other.
+ * Runs the scenarios of a suite one after the other. One thread calls {@link #run}. Any thread may call
+ * {@link #interrupt}, which ends the current scenario and skips the rest.
  */
 public final class SuiteRun {
     private final Suite suite;
@@ -43,16 +43,16 @@ public final class SuiteRun {
     private final RunDirectory directory;
     private final Consumer<RunResult> onResult;
     private final List<RunResult> results = new ArrayList<>();
-    /** Files that could not be written, and why; the next scenario's end may bring what is missing. */
+    /** The files that could not be written, with the error. The write after the next scenario may still succeed. */
     private final Map<Path, IOException> unwritten = new LinkedHashMap<>();
 
     private Engine engine = Engine.AUTO;
 
-    /** Why the system file does not fit its store, which ends the suite; null while it does. */
+    /** The mismatch between the system file and its store, which ends the suite; null if there is none. */
     private @Nullable SystemFileException mismatch;
 
     private boolean reusesClusters;
-    /** The cluster of the current scenario or for the next one; null if that gets its own. */
+    /** The cluster that the current or the next scenario shares; null if that scenario gets its own. */
     private @Nullable SharedCluster shared;
 
     private volatile boolean interrupted;
@@ -68,8 +68,8 @@ public final class SuiteRun {
 
     /**
      * Lets consecutive scenarios share a running cluster, each with keys of its own. They must have the same nodes and
-     * options, workloads that take fresh keys, and only faults that leave nothing behind. A scenario that does not end as expected
-     * is followed by a fresh cluster. For systems whose nodes are processes of this machine.
+     * options, workloads that take fresh keys, and only faults that leave nothing behind. A scenario that does not end
+     * as expected is followed by a fresh cluster. Use it only for systems whose nodes are processes of this machine.
      */
     public SuiteRun reusingClusters() {
         reusesClusters = true;
@@ -90,8 +90,10 @@ public final class SuiteRun {
     }
 
     /**
-     * @throws IOException when the results could not be written, unless they report something worse; or when the system
-     *     file does not fit its store
+     * Runs the suite, and returns the result of each scenario.
+     *
+     * @throws IOException if the results could not be written although all were as expected, or if the system file does
+     *     not fit its store
      */
     public List<RunResult> run() throws IOException, InterruptedException {
         try {
@@ -132,7 +134,10 @@ public final class SuiteRun {
         }
     }
 
-    /** The stored results must not pass if the testbed is killed before its last scenario has ended. */
+    /**
+     * Returns the results so far, and an unknown one for each remaining scenario. The stored results must not pass if
+     * the testbed is killed before the suite has ended.
+     */
     private List<RunResult> withUnfinished() {
         Stream<RunResult> unfinished = suite.scenarios().stream()
                 .skip(results.size())
@@ -172,7 +177,7 @@ public final class SuiteRun {
         }
     }
 
-    /** What has been found must not be lost with a disk that is full. */
+    /** Writes a file, and defers any failure to the end of the suite, so that a full disk does not lose the results. */
     private void write(Path file, String text) {
         try {
             AtomicFiles.write(file, text);
@@ -196,12 +201,15 @@ public final class SuiteRun {
                 Availability.NONE);
     }
 
-    /** A scenario that is run by itself needs no directory inside another. */
+    /** Returns whether a single scenario runs outside a suite, and so needs no subdirectory. */
     private boolean isOne() {
         return setup.suite() == null;
     }
 
-    /** Scenarios that were drawn are to differ in everything else that is drawn, too. */
+    /**
+     * Returns the seed of a scenario. Each randomly drawn scenario gets its own, so that their other random choices
+     * differ too.
+     */
     private long seedOf(Scenario scenario) {
         return setup.drawn()
                 ? new SplittableRandom(new SplittableRandom(setup.seed()).nextLong()

@@ -35,10 +35,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs short scenarios, the episodes of a search or the trials of shrinking, on one cluster for as long as it stays
  * usable. Each episode has fresh keys, an ordinary run directory and an ordinary result, and ends by rereading keys of
- * earlier episodes. Belongs to one thread, except for {@link #interrupt}.
+ * earlier episodes. The class belongs to one thread, except for {@link #interrupt}.
  */
 public final class WarmCluster implements AutoCloseable {
-    /** A cluster is replaced at these limits, which bounds its data, its logs and what is remembered of it. */
+    /**
+     * A cluster is replaced after so many episodes or log bytes, which bounds its data, its logs and Minos' records of
+     * it.
+     */
     private static final int MAX_EPISODES = 100;
 
     private static final long MAX_LOG_BYTES = 32L << 20;
@@ -61,7 +64,7 @@ public final class WarmCluster implements AutoCloseable {
 
     /**
      * @param setup its seed applies to episodes without one
-     * @param directory gets a directory {@code cluster} for the running nodes, which no one else may use
+     * @param directory gets a directory {@code cluster} for the running nodes, which nothing else may use
      */
     public WarmCluster(ScenarioRun.Setup setup, Path directory) {
         this.setup = setup;
@@ -152,7 +155,10 @@ public final class WarmCluster implements AutoCloseable {
         return companions;
     }
 
-    /** Later episodes heal their faults, and are judged, once the time since their first step meets the condition. */
+    /**
+     * Makes later episodes heal their faults and go on to the checks once the time since their first step meets the
+     * condition.
+     */
     public void limit(Predicate<Duration> isOver) {
         isOverBudget = isOver;
     }
@@ -162,12 +168,12 @@ public final class WarmCluster implements AutoCloseable {
         return Optional.ofNullable(current).map(ScenarioRun::state);
     }
 
-    /** The time of each phase of the latest episode. */
+    /** Returns the time of each phase of the latest episode. */
     public Map<String, Long> phaseMillis() {
         return phaseMillis;
     }
 
-    /** The next cluster that starts can take these faults too, so that it need not be replaced for them. */
+    /** Equips the next cluster that starts for these faults too, so that it need not be replaced for them. */
     public void prepareFor(List<Fault> faults) {
         expected = List.copyOf(faults);
     }
@@ -195,8 +201,8 @@ public final class WarmCluster implements AutoCloseable {
             if (unsupported.isEmpty()) {
                 return shared;
             }
-            // Keep what it has, or episodes with disk faults and with clock faults would replace each other's cluster
-            // forever. A fault that needs nothing and is unsupported needs the other kind of network, though.
+            // Keep the old equipment, or episodes with disk faults and with clock faults would replace each other's
+            // cluster forever. However, an unsupported fault that needs no equipment needs the other kind of network.
             kept = unsupported.stream().anyMatch(fault -> fault.needs().isEmpty()) ? List.of() : equipment;
         }
         discard();
@@ -205,7 +211,8 @@ public final class WarmCluster implements AutoCloseable {
                 .toList();
         if (episode.needs().contains(Need.DISK)
                 || equipment.stream().anyMatch(fault -> fault.needs().contains(Need.DISK))) {
-            // The experiment needs the place of the cluster, which is still running when an episode is judged.
+            // Run the disk experiment now: it needs the cluster's place, which is still in use when an episode is
+            // judged.
             String unused = setup.systems().diskDoubt(episode, home.path(), () -> interrupted);
         }
         started++;
@@ -263,12 +270,17 @@ public final class WarmCluster implements AutoCloseable {
         }
     }
 
-    /** Whether a node has crashed since the last episode passed. Running that episode again reports the crash. */
+    /**
+     * Returns whether a node has crashed since the last episode passed. Running that episode again reports the crash.
+     */
     public boolean hasUnjudgedFailure() {
         return cluster != null && cluster.hasUnjudgedFailure();
     }
 
-    /** The next episode must be one that ran on this cluster. It runs here again, even if the nodes do not serve. */
+    /**
+     * Makes the next episode run on the current cluster, even if its nodes do not serve. That episode must have run
+     * there before.
+     */
     public void judgeAgain() {
         isSuspect = true;
     }
@@ -286,7 +298,10 @@ public final class WarmCluster implements AutoCloseable {
         return started;
     }
 
-    /** The episodes that ran before the latest one on its cluster, in order and with their seeds; also after a failure. */
+    /**
+     * Returns the episodes that ran before the latest one on its cluster, in order and with their seeds; also after a
+     * failure.
+     */
     public List<Scenario> earlier() {
         return earlier;
     }

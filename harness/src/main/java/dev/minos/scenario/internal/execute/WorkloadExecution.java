@@ -45,8 +45,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clients, history and final checks of one workload. It is started, stopped and checked in this order, by one thread
- * at a time.
+ * Runs the clients, the history and the final checks of one workload. It is started, stopped and checked in this order,
+ * by one thread at a time.
  */
 final class WorkloadExecution implements AutoCloseable {
     private static final Duration CLIENT_PATIENCE = Duration.ofSeconds(15);
@@ -129,7 +129,7 @@ final class WorkloadExecution implements AutoCloseable {
                 Recorder.create(run.directory().history(), run.clock(), memory, checks.after(writes.andThen(listener)));
     }
 
-    /** Adopts what was measured of the healthy cluster, before the clients start. */
+    /** Adopts the baseline of the healthy cluster and fits the load to it. Call it before the clients start. */
     void adopt(Baseline measured, Function<Scenario, LoadFit> fitting) throws IOException {
         baseline = measured;
         fit = fitting.apply(scenario);
@@ -148,12 +148,12 @@ final class WorkloadExecution implements AutoCloseable {
         return fit;
     }
 
-    /** Returns what was measured, together with what the clients saw before the first fault. */
+    /** Returns the measured capacity, together with the responses that the clients saw before the first fault. */
     Baseline baseline() {
         return context == null ? baseline : new Baseline(context.healthy().services(), baseline.capacity());
     }
 
-    /** Returns the moment from which the scenario's times count. */
+    /** Starts the scenario's time, and returns that moment on the run's clock. */
     long begin() throws IOException {
         state.begin();
         begunNanos = run.clock().getAsLong();

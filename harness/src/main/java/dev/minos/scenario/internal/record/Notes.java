@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Notes in the order of the verdict's sentence. */
+/** A list of notes, in the order in which the verdict's sentence names them. */
 public record Notes(List<Note> all) {
     public static final Notes NONE = new Notes(List.of());
 
@@ -26,7 +26,7 @@ public record Notes(List<Note> all) {
         return new Notes(List.of(notes));
     }
 
-    /** No note if the text is empty. */
+    /** Returns a remark with these sentences, or no note if they are blank. */
     public static Notes remark(String sentences) {
         return sentences.isBlank() ? NONE : of(Effect.REMARK.of(sentences.strip()));
     }
@@ -60,7 +60,7 @@ public record Notes(List<Note> all) {
     }
 
     /**
-     * These notes as all that a check of the whole run has found.
+     * Returns these notes as the complete result of a check of the whole run.
      *
      * @param obstacle why the check proves nothing if it has found nothing; null if it was made
      */
@@ -70,17 +70,20 @@ public record Notes(List<Note> all) {
                 and(end).all.stream().map(note -> note.about(check, "")).toList());
     }
 
-    /** Those that {@code verdict.json} lists as data. */
+    /** Returns the notes that {@code verdict.json} lists as data. */
     public List<Note> reasons() {
         return all.stream().filter(note -> REASONS.contains(note.effect())).toList();
     }
 
-    /** The sentences that follow the verdict; may be empty. */
+    /** Returns the sentences that follow the verdict, which may be none. */
     public String remarks() {
         return String.join(" ", sentences(Effect.REMARK));
     }
 
-    /** A failure counts even if the check was incomplete, and a check passes only if nothing stood in its way. */
+    /**
+     * Returns the result of each check. A failure counts even if the check was incomplete, and a check passes only if
+     * it was complete.
+     */
     public List<Check> checks() {
         Map<List<String>, List<Note>> byCheck = all.stream()
                 .filter(note -> !note.check().isEmpty())

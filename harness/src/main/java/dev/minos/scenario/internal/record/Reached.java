@@ -9,20 +9,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a verdict rests on. The maps are keyed by {@link Condition.Kind#text}, {@link #ROUND} or {@link #COMPLETE_ROUND}.
+ * The situations that a run has reached, on which its verdict rests. The maps are keyed by {@link Condition.Kind#text},
+ * {@link #ROUND} or {@link #COMPLETE_ROUND}.
  *
  * @param counts how often each situation arose; zero is listed only if the scenario asks for the situation
  * @param writesReadBack the acknowledged writes of registers whose value a read returned
  * @param notObserved the scenario's conditions that this system cannot show, each with the reason
  */
 public record Reached(Map<String, Long> counts, long writesReadBack, Map<String, String> notObserved) {
-    /** Of a run that did not start, or of a release that did not count. */
+    /** The counts of a run that did not start, or of a release that recorded none. */
     public static final Reached NONE = new Reached(Map.of(), 0, Map.of());
 
-    /** The key of the rounds that began, if the scenario has several. */
+    /** The key for the number of rounds that began, if the scenario has several. */
     public static final String ROUND = "round";
 
-    /** The key of those in which every step took effect. */
+    /** The key for the number of rounds in which every step took effect. */
     public static final String COMPLETE_ROUND = "complete-round";
 
     public Reached {
@@ -30,7 +31,7 @@ public record Reached(Map<String, Long> counts, long writesReadBack, Map<String,
         notObserved = Collections.unmodifiableMap(new TreeMap<>(notObserved));
     }
 
-    /** One line, such as {@code 2 failovers, 3 restarts, 530 writes read back}; empty for {@link #NONE}. */
+    /** Returns one line, such as {@code 2 failovers, 3 restarts, 530 writes read back}; empty for {@link #NONE}. */
     public String text() {
         List<String> parts = new ArrayList<>();
         Long rounds = counts.get(ROUND);

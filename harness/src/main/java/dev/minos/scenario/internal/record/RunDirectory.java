@@ -11,12 +11,12 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Where the files of a run are; every statement about the run can be recomputed from them. */
+/** The paths of a run's files. Every statement about the run can be recomputed from these files. */
 public record RunDirectory(Path path) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss").withZone(ZoneOffset.UTC);
 
-    /** {@code root/name/time-seed}, made now and for this run alone; {@code root/latest} points to it from now on. */
+    /** Creates the new directory {@code root/name/time-seed}, and points {@code root/latest} to it. */
     public static RunDirectory create(Path root, String name, Instant now, long seed) throws IOException {
         Path parent = root.resolve(name);
         Files.createDirectories(parent);
@@ -25,13 +25,16 @@ public record RunDirectory(Path path) {
         return new RunDirectory(path);
     }
 
-    /** Two runs with the same seed may begin in the same second. */
+    /**
+     * Creates a directory, with a number appended if the name is taken. Two runs with one seed may begin in the same
+     * second.
+     */
     private static Path made(Path parent, String name) throws IOException {
         for (int number = 1; ; number++) {
             try {
                 return Files.createDirectory(parent.resolve(number == 1 ? name : name + "-" + number));
             } catch (FileAlreadyExistsException e) {
-                // The next number, then.
+                // Try the next number.
             }
         }
     }
@@ -48,7 +51,7 @@ public record RunDirectory(Path path) {
         return path.resolve("status.jsonl");
     }
 
-    /** The starts, signals and exits of the nodes' processes. */
+    /** Returns the file with the starts, signals and exits of the nodes' processes. */
     public Path processes() {
         return path.resolve("processes.jsonl");
     }
@@ -61,32 +64,32 @@ public record RunDirectory(Path path) {
         return path.resolve("run.json");
     }
 
-    /** The scenario as it was run. */
+    /** Returns the file with the scenario as it was run. */
     public Path scenario() {
         return path.resolve("scenario.yaml");
     }
 
-    /** What the healthy cluster served, and the load that it bore. */
+    /** Returns the file with the requests that the healthy cluster served, and the load that it sustained. */
     public Path baseline() {
         return path.resolve("baseline.json");
     }
 
-    /** The system file that was run; absent for other kinds of system. */
+    /** Returns the copy of the system file, which is absent for other kinds of system. */
     public Path system() {
         return path.resolve("system.yaml");
     }
 
-    /** The name of the class that made the system; absent for other kinds of system. */
+    /** Returns the file that names the system's factory class, which is absent for other kinds of system. */
     public Path systemClass() {
         return path.resolve("system-class.txt");
     }
 
-    /** The hosts that the nodes ran on; absent if they ran on this machine. */
+    /** Returns the file with the nodes' hosts, which is absent if they ran on this machine. */
     public Path hosts() {
         return path.resolve("hosts.yaml");
     }
 
-    /** The options that named the run's Compose project, one on each line. */
+    /** Returns the file with the options that named the run's Compose project, one on each line. */
     public Path compose() {
         return path.resolve("compose.txt");
     }
@@ -103,7 +106,10 @@ public record RunDirectory(Path path) {
         return path.resolve("junit.xml");
     }
 
-    /** The packets between the nodes, for Wireshark or tcpdump, if they were captured. */
+    /**
+     * Returns the capture of the packets between the nodes, for Wireshark or tcpdump. It exists only if they were
+     * captured.
+     */
     public Path packets() {
         return path.resolve("packets.pcap");
     }
@@ -112,7 +118,7 @@ public record RunDirectory(Path path) {
         return path.resolve("nodes");
     }
 
-    /** Deletes the nodes' data and keeps their logs. For a run that ended as expected. */
+    /** Deletes the nodes' data and keeps their logs. Call it for a run that ended as expected. */
     public void forgetData() throws IOException {
         if (!Files.isDirectory(nodes())) {
             return;

@@ -26,10 +26,10 @@ import java.util.stream.StreamSupport;
 
 /**
  * Reads the JSON files of a run directory. A file that is absent reads as empty, and a torn last line is left out,
- * because a run that was killed has a verdict and a page too. Any other damage is reported with file and line.
+ * because a run that was killed must get a verdict and a page too. Any other damage is reported with file and line.
  */
 public final class RunFiles {
-    /** Created on first use: a check of a directory without runs never needs it. */
+    /** Holds the mapper, so that it is created on first use. A check of a directory without runs never needs it. */
     private static final class Mapper {
         static final ObjectMapper JSON = JsonMapper.builder()
                 .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
@@ -76,12 +76,18 @@ public final class RunFiles {
         }
     }
 
-    /** An object whose fields are the components of the record. Both are promised to users, so neither is renamed. */
+    /**
+     * Returns an object whose fields are the record's components. The field names are promised to users, so the
+     * components must not be renamed.
+     */
     public static JsonNode fields(Record record) {
         return Mapper.JSON.valueToTree(record);
     }
 
-    /** Absent fields are zero or empty. Throws {@link IllegalArgumentException} if a field has another type. */
+    /**
+     * Reads a record from its fields, of which absent ones are zero or empty. Throws {@link IllegalArgumentException}
+     * if a field has another type.
+     */
     public static <T extends Record> T record(JsonNode fields, Class<T> type) {
         try {
             return Mapper.JSON.treeToValue(
@@ -91,7 +97,10 @@ public final class RunFiles {
         }
     }
 
-    /** The constant that files spell in lower case with dashes, or {@code absent} if the field is. */
+    /**
+     * Returns the enum constant that a field spells in lower case with dashes, or {@code absent} if the field is
+     * missing.
+     */
     public static <E extends Enum<E>> E named(JsonNode word, E absent) {
         if (word.isMissingNode()) {
             return absent;
@@ -110,7 +119,10 @@ public final class RunFiles {
         return values(array).map(JsonNode::asText).toList();
     }
 
-    /** Jackson has this and the next method only since 2.19, and a user's project may choose an older version. */
+    /**
+     * Streams the elements of an array. Jackson has equivalents of this method and of {@link #forEachField} only since
+     * 2.19, and a user's project may choose an older version.
+     */
     public static Stream<JsonNode> values(JsonNode array) {
         return StreamSupport.stream(array.spliterator(), false);
     }

@@ -8,9 +8,11 @@ import dev.minos.system.internal.spi.UnexplainedResponses;
 import java.util.List;
 
 /**
- * What a run records in {@code verdict.json} beside the results of its modes. A later check reads it from there.
+ * The facts that a run records in {@code verdict.json} beside the results of its modes. A later check reads them from
+ * there.
  *
- * @param operations how many the clients began, without the final reads; a lower bound if that was not recorded
+ * @param operations how many operations the clients invoked, without the final reads; a lower bound if that was not
+ *     recorded
  */
 public record RunRecord(
         Notes notes,
@@ -20,7 +22,7 @@ public record RunRecord(
         List<Window> windows,
         List<UnexplainedResponses> unexplained,
         RunConditions conditions) {
-    /** Of a history that no run of ours recorded. */
+    /** The record of a history that Minos did not run. */
     public static final RunRecord NONE = of(LostWrites.NONE);
 
     public static RunRecord of(LostWrites lost) {
@@ -31,7 +33,7 @@ public record RunRecord(
         return new RunRecord(notes.and(more), lostWrites, online, operations, windows, unexplained, conditions);
     }
 
-    /** The store's failures that no history shows. */
+    /** Returns the store's failures that no history shows. */
     public List<Note> failures() {
         return notes.with(Effect.STORE_FAILED);
     }

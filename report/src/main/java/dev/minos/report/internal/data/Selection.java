@@ -8,14 +8,15 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Which operations of a run a page carries one by one. A run that fits is carried whole. Of a longer one: the operations
- * of violations and those of the same key meanwhile, the slowest, failed and unknown ones, and a fair sample of the
- * others, as many of them as possible together with all their neighbours. Immutable once made.
+ * Selects the operations of a run that a page includes individually. A short run is included whole. From a longer one,
+ * the page gets the operations of violations, the concurrent operations on their keys, the slowest, failed and
+ * indeterminate operations, and a uniform sample of the others. As many as possible come with all their neighbours. A
+ * selection is immutable once made.
  */
 public final class Selection {
-    /** Of the room for operations this share (in percent) may go to those that are there with all their neighbours. */
+    /** The percentage of the room that may go to operations which are included with all their neighbours. */
     private static final int WITH_NEIGHBOURS_PERCENT = 95;
-    /** Of one violation's key no more operations than this are carried because of it. */
+    /** The greatest number of concurrent operations on its key that one violation adds. */
     private static final int AROUND_VIOLATION = 300;
 
     private final History history;
@@ -30,10 +31,10 @@ public final class Selection {
     }
 
     /**
-     * At most about {@code room} operations of the history.
+     * Selects at most about {@code room} operations of the history.
      *
-     * @param violations of each violation the numbers of its operations
-     * @param sample a fair sample, ascending
+     * @param violations the operation numbers of each violation
+     * @param sample a uniform sample of operation numbers, ascending
      */
     public static Selection of(
             History history, Neighbours neighbours, List<List<Integer>> violations, List<Integer> sample, int room) {
@@ -80,7 +81,7 @@ public final class Selection {
         return 1;
     }
 
-    /** Failed and unknown operations, evenly over the run when there are too many of them. */
+    /** Returns the operations that were not served, sampled evenly over the run if there are more than {@code most}. */
     private List<Integer> unanswered(int most) {
         List<Integer> all = IntStream.range(0, history.size())
                 .filter(i -> !Served.is(history, i))
@@ -94,7 +95,7 @@ public final class Selection {
         return spread(some);
     }
 
-    /** The same numbers in an order of which every beginning is spread over the whole run. */
+    /** Reorders the numbers so that every prefix of the result is spread over the whole run. */
     private static List<Integer> spread(List<Integer> ascending) {
         int n = ascending.size();
         List<Integer> spread = new ArrayList<>(n);
@@ -108,17 +109,17 @@ public final class Selection {
         return spread;
     }
 
-    /** The numbers of the carried operations, ascending. */
+    /** Returns the numbers of the included operations, ascending. */
     public int[] carried() {
         return carried.stream().toArray();
     }
 
-    /** Whether a chart shows the operation; the others are there because a drawn one is their neighbour. */
+    /** Returns whether a chart shows the operation. The others are included only as neighbours of a shown one. */
     public boolean isDrawn(int i) {
         return drawn.get(i);
     }
 
-    /** Whether all neighbours of the operation are carried, too. */
+    /** Returns whether all neighbours of the operation are included too. */
     public boolean isWhole(int i) {
         return whole.get(i);
     }

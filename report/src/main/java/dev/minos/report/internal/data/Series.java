@@ -8,29 +8,32 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * The run in equal slices of time: answers a second, latency quantiles,
- * all by kind; and a sample of single operations, of which the slowest of each slice are always part.
+ * Divides a run into equal slices of time, with the throughput and latency quantiles of each kind of operation. It also
+ * samples single operations, and always includes the slowest of each slice.
  */
 public final class Series {
     private static final int MOST_SLICES = 300;
     private static final int LEAST_SLICES = 60;
-    /** Fewer operations of a kind in a slice than this, and the curves show chance rather than the store. */
+    /**
+     * The number of operations of a kind that a slice should have. With fewer, the curves show noise rather than the
+     * store.
+     */
     private static final int OPERATIONS_IN_SLICE = 25;
 
     final long startNanos;
     public final long sliceNanos;
     public final int slices;
-    /** [slice]: operations of all kinds by the time of their invocation. */
+    /** The number of operations of all kinds that were invoked in each slice. */
     public final int[] offered;
-    /** [kind][slice]: answers by the time of the answer. */
+    /** The number of served operations, by kind and by the slice of their response. */
     public final int[][] answered;
-    /** [kind][slice]: failures and unknown outcomes by the time at which the client learned of them. */
+    /** The number of operations that were not served, by kind and by the slice in which they ended. */
     public final int[][] unanswered;
-    /** [kind][slice] in ns; 0 where nothing was answered. By the time of the invocation. */
+    /** The median latency in nanoseconds, by kind and by the slice of the invocation; 0 if no operation was served. */
     public final long[][] median;
 
     public final long[][] p99;
-    /** Numbers of the sampled operations, ascending. */
+    /** The numbers of the sampled operations, ascending. */
     public final List<Integer> sample = new ArrayList<>();
 
     private final OperationGroups kinds;
@@ -76,7 +79,10 @@ public final class Series {
         }
     }
 
-    /** Operations come in the order of their invocation, so only the cells of one slice are in memory at a time. */
+    /**
+     * Computes the latencies and the sample. Operations are ordered by invocation, so only the cells of one slice are
+     * in memory at a time.
+     */
     private void summarize(int sampleSize) {
         int n = history.size();
         int perCell = n <= sampleSize ? n + 1 : Math.max(2, sampleSize / (slices * kinds.size()));
@@ -98,7 +104,10 @@ public final class Series {
         sample.sort(null);
     }
 
-    /** Of one kind in one slice: the latencies, the slowest operation, and a fair sample of the others. */
+    /**
+     * The operations of one kind in one slice: their latencies, the slowest of them, and a uniform sample of the
+     * others.
+     */
     private static final class Cell {
         private final Tally tally = new Tally(0);
         private final int[] kept;

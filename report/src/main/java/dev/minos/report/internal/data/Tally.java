@@ -7,7 +7,7 @@ import dev.minos.scenario.internal.record.timeline.Served;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 
-/** Counts and latencies of one kind of operation during one part of the run. One thread. */
+/** The counts and latencies of one kind of operation during one part of the run. It belongs to one thread. */
 public final class Tally {
     private static final long HIGHEST_MICROS = 3_600_000_000L;
 
@@ -18,7 +18,7 @@ public final class Tally {
     private long longestGapNanos;
     private final Histogram micros = new Histogram(2);
 
-    /** @param fromNanos the start of the part, from which the first silence counts */
+    /** @param fromNanos the start of the part, from which the first gap between responses counts */
     Tally(long fromNanos) {
         lastOkNanos = fromNanos;
     }
@@ -35,13 +35,13 @@ public final class Tally {
         }
     }
 
-    /** An answer came, or the part ended; to be told in the order of the answers. */
+    /** Notes the time of a response, or the end of the part. The calls must be in the order of time. */
     void answered(long nanos) {
         longestGapNanos = Math.max(longestGapNanos, nanos - lastOkNanos);
         lastOkNanos = Math.max(lastOkNanos, nanos);
     }
 
-    /** The counts and latency samples of several tallies together. Gaps are not carried over. */
+    /** Returns the sum of the counts and latency samples of several tallies. Gaps are not carried over. */
     public static Tally merge(List<Tally> tallies) {
         Tally sum = new Tally(0);
         for (Tally tally : tallies) {
@@ -69,17 +69,17 @@ public final class Tally {
         return unknown;
     }
 
-    /** The longest time without any answer. */
+    /** Returns the longest time in which no operation was served. */
     public long longestGapNanos() {
         return longestGapNanos;
     }
 
-    /** Of the answered operations, as a page shows it. */
+    /** Returns a latency percentile of the served operations, as a page shows it. */
     public String latency(double percentile) {
         return ok == 0 ? "–" : Formats.duration(latencyNanos(percentile));
     }
 
-    /** Of the answered operations, in ns; 0 when none was answered. */
+    /** Returns a latency percentile of the served operations, or 0 if none was served. */
     public long latencyNanos(double percentile) {
         return ok == 0 ? 0 : micros.getValueAtPercentile(percentile) * 1000;
     }

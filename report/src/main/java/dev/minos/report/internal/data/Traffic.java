@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Operations and latency by kind, over the whole run, outside of faults, and in each fault's window. */
+/**
+ * The counts and latencies of each kind of operation, over the whole run, outside of faults, and in each fault's
+ * window.
+ */
 public record Traffic(List<String> kinds, List<String> labels, List<Part> parts) {
     public Traffic {
         kinds = List.copyOf(kinds);
@@ -16,8 +19,8 @@ public record Traffic(List<String> kinds, List<String> labels, List<Part> parts)
     }
 
     /**
-     * A part of the run with one tally a kind; {@code fault} is 0 for the parts that are no fault's window. A silence
-     * can be measured only in a {@code contiguous} part.
+     * A part of the run, with one tally for each kind. {@code fault} is 0 if the part is not a fault's window. Gaps
+     * between responses can be measured only in a {@code contiguous} part.
      */
     public record Part(String name, int fault, long fromNanos, long toNanos, boolean contiguous, List<Tally> tallies) {
         public Part {
@@ -39,7 +42,7 @@ public record Traffic(List<String> kinds, List<String> labels, List<Part> parts)
         return new Traffic(kinds.names(), kinds.labels(), parts);
     }
 
-    /** The operations of a kind that started before the clients were stopped. */
+    /** Returns the tally of the operations of a kind that were invoked before the clients were stopped. */
     public Tally whole(int kind) {
         return parts.get(0).tallies().get(kind);
     }
@@ -88,7 +91,10 @@ public record Traffic(List<String> kinds, List<String> labels, List<Part> parts)
         parts.forEach(part -> part.tallies().forEach(tally -> tally.answered(part.toNanos())));
     }
 
-    /** The answered operations sorted by the position of their answer (upper half), as numbers (lower half). */
+    /**
+     * Returns the served operations in the order of completion. Each long has the completion's position in its upper
+     * half, and the operation's number in its lower half.
+     */
     private static long[] answersInOrder(History history) {
         return IntStream.range(0, history.size())
                 .filter(i -> Served.is(history, i))

@@ -1,4 +1,4 @@
-/** A run as read from its files, and its statistics. Start at {@link Run}. Not API. */
+/** Holds a recorded run and computes its statistics for the page. Start at {@link Run}. The package is not API. */
 @NullMarked
 package dev.minos.report.internal.data;
 

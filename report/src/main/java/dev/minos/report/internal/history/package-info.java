@@ -1,4 +1,4 @@
-/** The page of {@code minos check --report}. Start at {@link HistoryReport}. Not API. */
+/** Builds the page of {@code minos check --report}. Start at {@link HistoryReport}. The package is not API. */
 @NullMarked
 package dev.minos.report.internal.history;
 

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers, times and stored values as people read them. */
+/** Formats numbers, times and stored values for people to read. */
 public final class Formats {
     public static final int VALUE_LENGTH = 40;
 
@@ -25,12 +25,16 @@ public final class Formats {
 
     private Formats() {}
 
-    /** A stored value: quoted text, shortened, with control and direction characters made visible. */
+    /**
+     * Formats a stored value. Text is quoted and shortened, and its control and direction characters are made visible.
+     */
     public static String value(@Nullable Object value) {
         return value(value, VALUE_LENGTH);
     }
 
-    /** The same in about {@code limit} characters. Of a collection, only the elements that fit are visited. */
+    /**
+     * Formats a stored value in about {@code limit} characters. Only the elements of a collection that fit are visited.
+     */
     public static String value(@Nullable Object value, int limit) {
         if (value == null) {
             return "nothing";
@@ -58,7 +62,10 @@ public final class Formats {
                 : visible(value.toString(), limit);
     }
 
-    /** Where the values of these operations differ, if {@code limit} characters would not show it. */
+    /**
+     * Returns excerpts that show where the values of these operations differ, if {@code limit} characters would not
+     * show it.
+     */
     public static Excerpts excerpts(Stream<Operation> operations, int limit) {
         return Excerpts.among(operations, limit, "…");
     }
@@ -82,7 +89,10 @@ public final class Formats {
         return element == null ? "null" : value(element, limit);
     }
 
-    /** Empty for an operation without a key. A long key keeps its start and its end, and a hash stands for the rest. */
+    /**
+     * Formats a key, or returns an empty string for null. A long key keeps its start and its end, and a hash stands for
+     * the rest.
+     */
     public static String key(@Nullable Object key) {
         String text = key == null ? "" : Phrases.wholeKey(key);
         if (text.codePointCount(0, text.length()) > KEY_LENGTH) {
@@ -94,8 +104,8 @@ public final class Formats {
     }
 
     /**
-     * At most {@code limit} characters of the text. What would not show, or would turn the text around it (Unicode's
-     * direction marks), is written as its code.
+     * Returns at most {@code limit} characters of the text. Invisible characters and Unicode's direction marks, which
+     * would reverse the text, are written as their codes.
      */
     public static String visible(String text, int limit) {
         StringBuilder out = new StringBuilder();
@@ -121,7 +131,7 @@ public final class Formats {
         return out.toString();
     }
 
-    /** A coordinate or length in a drawing. */
+    /** Formats a coordinate or length in a drawing. */
     public static String number(double value) {
         return String.format(Locale.ROOT, value == Math.rint(value) ? "%.0f" : "%.1f", value);
     }
@@ -138,12 +148,12 @@ public final class Formats {
         return Phrases.duration(nanos);
     }
 
-    /** A moment of the run, as its charts show it. */
+    /** Formats a moment of the run as its charts show it. */
     public static String moment(long nanos) {
         return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
     }
 
-    /** A moment in ISO 8601 to the second, for people. */
+    /** Formats an ISO 8601 timestamp for people to read, to the second. */
     public static String date(String iso) {
         return iso.length() >= 19 && iso.charAt(10) == 'T'
                 ? visible(iso.substring(0, 19).replace('T', ' '), 19) + " UTC"
@@ -155,7 +165,7 @@ public final class Formats {
             return "–";
         }
         double share = 100.0 * part / whole;
-        // Never round a missing answer up to "all of them".
+        // Never round up to 100 % while a part is missing.
         if (part < whole && share > 99.9) {
             return "99.9 %";
         }
@@ -172,13 +182,13 @@ public final class Formats {
                 : String.join(", ", parts.subList(0, n - 1)) + " and " + parts.get(n - 1);
     }
 
-    /** The outcome as a heading. */
+    /** Returns the outcome as a heading. */
     public static String outcome(Conclusion conclusion) {
         String words = RunVerdict.outcome(conclusion);
         return Character.toUpperCase(words.charAt(0)) + words.substring(1);
     }
 
-    /** A mark that tells outcomes apart without colour. */
+    /** Returns a mark that tells outcomes apart without colour. */
     public static String mark(Conclusion conclusion) {
         return switch (conclusion) {
             case EXPECTED -> "✓";

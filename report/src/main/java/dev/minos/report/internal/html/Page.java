@@ -28,7 +28,10 @@ public final class Page {
         return html(title, SCRIPTED, chartStyle(), scripted(main, data, List.of(scripts)));
     }
 
-    /** The same with the scripts of charts, operations and timelines. The others run before the charts are drawn. */
+    /**
+     * Returns a page with the scripts for charts, operations and timelines. The {@code others} run before the charts
+     * are drawn.
+     */
     public static String report(String title, Markup main, String data, String... others) {
         List<String> scripts = new ArrayList<>(List.of("common.js", "packed.js", "operations.js"));
         scripts.addAll(List.of(others));

@@ -1,4 +1,4 @@
-/** Escaping, the page frame and number formats. Not API. */
+/** Escapes text, formats numbers and provides the frame of every page. The package is not API. */
 @NullMarked
 package dev.minos.report.internal.html;
 

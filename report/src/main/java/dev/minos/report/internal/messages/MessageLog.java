@@ -21,16 +21,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of a run in the order of their sending, packed into blocks that a browser unpacks one at a time. A block is
- * deflated JSON with an array for each field. The memory that reading takes does not grow with the file.
+ * The messages of a run in the order in which they were sent, packed into blocks that a browser unpacks one at a time.
+ * A block is deflated JSON with an array for each field. The memory that reading takes does not grow with the file.
  */
 final class MessageLog {
-    /** The largest page of messages. */
+    /** The size limit of a page of messages. */
     static final int MAX_BYTES = 48_000_000;
 
     private static final int BLOCK_ROWS = 2048;
     private static final int BLOCK_CHARS = 400_000;
-    /** The file is in the order of arrival. A message that more than this overtook is placed a little late. */
+    /**
+     * The size of the buffer that sorts the messages, since the file is in the order of arrival. A message that more
+     * than so many bytes overtook is placed a little late.
+     */
     private static final int SORTED_BYTES = 48_000_000;
 
     private static final int ROW_BYTES = 300;
@@ -52,7 +55,7 @@ final class MessageLog {
     private String damage = "";
 
     /**
-     * @param rank blocks with a lower one are the first to get a place on a page
+     * @param rank blocks with a lower rank get a place on a page first
      * @param packed null if no page has room for it
      */
     private record Block(
@@ -124,7 +127,10 @@ final class MessageLog {
         openChars = 0;
     }
 
-    /** First the requests and responses of the cited operations, then the traffic in between, then the rest. */
+    /**
+     * Ranks the open block. The requests and responses of the cited operations come first, then the traffic in between,
+     * then the rest.
+     */
     private int rank(long fromMicros, long toMicros) {
         int rank = Integer.MAX_VALUE;
         for (int i = 0; i < cited.size(); i++) {
@@ -156,12 +162,12 @@ final class MessageLog {
         return blocks.stream().mapToLong(Block::rows).sum();
     }
 
-    /** Why the file could not be read to its end; empty if it could. */
+    /** Returns why the file could not be read to its end, or an empty string if it could. */
     String damage() {
         return damage;
     }
 
-    /** What fits into a page, and how many messages that is. */
+    /** The blocks that fit into a page, and their number of messages. */
     record Excerpt(Map<String, Object> json, long rows) {}
 
     Excerpt excerpt(int roomBytes) {

@@ -16,7 +16,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The message diagram of a run. If its messages do not fit into the report, a second page has the same diagram with more. */
+/**
+ * The message diagram of a run. If its messages do not fit into the report, a second page shows the diagram with more
+ * of them.
+ */
 public record MessagesSection(Run run, MessageLog log, JsonNode summary) {
     public static final String FILE = "messages.html";
     public static final String SCRIPT = "messages.js";
@@ -24,7 +27,7 @@ public record MessagesSection(Run run, MessageLog log, JsonNode summary) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
-     * Empty if the run recorded no messages. Writes the second page if it is needed.
+     * Returns the section, which is empty if the run recorded no messages, and writes the second page if it is needed.
      *
      * @param pageDirectory where the report will be
      */

@@ -54,7 +54,7 @@ public record Change(Kind kind, String sentence) {
                 missing.addAll(lacks);
             }
         }
-        // The same rate as 'minos replay' printed. The run that led to the replays was chosen because it had failed.
+        // Count only replays, as 'minos replay' does. The run that led to them was chosen because it had failed.
         Rate rate = Rate.sum(before.stream()
                 .filter(one -> one.run().info().suite().equals("replay")
                         && Rate.counts(one.run().judgement()))

@@ -14,7 +14,7 @@ import java.util.List;
 /** The top of the page: the outcome, the system under test and the comparison of its read modes. */
 public final class Summary {
     private static final int MAX_NAMED = 5;
-    /** A longer verdict has only its first sentence in the headline. */
+    /** A verdict longer than this has only its first sentence in the headline. */
     private static final int MAX_HEADLINE = 160;
 
     private final List<RunOverview> runs;
@@ -83,7 +83,10 @@ public final class Summary {
                 .toList();
     }
 
-    /** As in the terminal, registers are not mixed with workloads whose modes also name scans and transactions. */
+    /**
+     * Returns the comparison of the modes. As in the terminal, registers are not mixed with workloads whose modes also
+     * name scans and transactions.
+     */
     private Markup comparison() {
         List<RunOverview> judged =
                 runs.stream().filter(run -> !run.judgement().modes().isEmpty()).toList();
@@ -148,7 +151,7 @@ public final class Summary {
                 : unmet().size() + " of " + runs.size() + " scenarios did not end as expected.";
     }
 
-    /** Why scenarios did not end as expected, the worst outcomes first. */
+    /** Returns why scenarios did not end as expected, the worst outcomes first. */
     private List<Markup> reasons() {
         List<Markup> reasons = new ArrayList<>();
         unmet().stream()

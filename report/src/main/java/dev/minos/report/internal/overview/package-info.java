@@ -1,4 +1,7 @@
-/** The top of a report: outcome, system under test, and what a suite shows before its scenarios. Start at {@link Summary}. Not API. */
+/**
+ * Builds the top of a report: the outcome, the system under test, and the overview of a suite. Start at
+ * {@link Summary}. The package is not API.
+ */
 @NullMarked
 package dev.minos.report.internal.overview;
 

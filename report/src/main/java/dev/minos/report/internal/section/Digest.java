@@ -17,7 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/** What one run comes down to, for putting runs side by side. */
+/** A summary of one run, for comparing runs side by side. */
 public record Digest(
         RunOverview run,
         List<String> kinds,
@@ -26,10 +26,10 @@ public record Digest(
         int[] answered,
         List<FaultSpan> faults,
         Rate recurrence) {
-    /** Slices of the curve of answers. */
+    /** The number of slices in the throughput curve. */
     private static final int SLICES = 60;
 
-    /** The length of a fault that ends at an event differs by so much from run to run. */
+    /** By how much the length of a fault that ends at an event may differ from run to run. */
     private static final long JITTER_NANOS = 500_000_000;
 
     public static Digest of(Path runDirectory) throws IOException {
@@ -46,7 +46,10 @@ public record Digest(
                 Rate.of(Objects.requireNonNull(run.recorded())));
     }
 
-    /** Returns the faults that struck less often in the other run, or for less than half as long. A role may fall to another node there. */
+    /**
+     * Returns the faults that struck less often in the other run, or for less than half as long. A role may resolve to
+     * another node there.
+     */
     public List<String> faultsMissingIn(Digest other) {
         List<FaultSpan> theirs = new ArrayList<>(other.faults);
         List<String> missing = new ArrayList<>();
@@ -95,7 +98,7 @@ public record Digest(
         return line.replaceFirst(" seed -?\\d+$", "");
     }
 
-    /** Answers of all kinds in each of {@link #SLICES} equal slices of the run. */
+    /** Counts the served operations of all kinds in each of {@link #SLICES} equal slices of the run. */
     private static int[] answered(Run run) {
         int[] counts = new int[SLICES];
         History history = run.history();

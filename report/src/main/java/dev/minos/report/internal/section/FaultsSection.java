@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What was done to the cluster, and what proves it. */
+/** The section that lists the injected faults, with the evidence that each took effect. */
 final class FaultsSection {
     private final List<FaultSpan> faults;
     private final Map<Integer, Window> windows = new HashMap<>();

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the top of a page needs of one run. It does not hold on to the history.
+ * The facts about one run that the top of a page needs. It does not hold on to the history.
  *
  * @param missedClients the warning for a pass whose faults met no client; otherwise empty
  */
@@ -22,7 +22,7 @@ public record RunOverview(
         figures = Map.copyOf(figures);
     }
 
-    /** The modes that have a verdict in any of the runs, in the order in which the system declares them. */
+    /** Returns the modes that have a verdict in any of the runs, in the order in which the system declares them. */
     public static List<String> modes(List<RunOverview> runs) {
         return declaring(runs)
                 .ordered(runs.stream()
@@ -31,7 +31,7 @@ public record RunOverview(
                         .toList());
     }
 
-    /** The first run that declares read modes, or else the first; a skipped scenario declares none. */
+    /** Returns the first run that declares read modes, or else the first; a skipped scenario declares none. */
     public static RunInfo declaring(List<RunOverview> runs) {
         return runs.stream()
                 .map(RunOverview::info)
@@ -48,7 +48,10 @@ public record RunOverview(
         return judgement.conclusion() == Conclusion.EXPECTED;
     }
 
-    /** What a pass rests on; nothing for other outcomes, and for releases that did not record it. */
+    /**
+     * Returns a note on the situations that a passed run covered. It is empty for other outcomes, and for releases that
+     * did not record them.
+     */
     public Markup basis() {
         String text = judgement.recorded().conditions().reached().text();
         return Markup.when(
@@ -56,7 +59,7 @@ public record RunOverview(
                 Markup.of("<p class=\"note\">The test covered {}.</p>", Formats.visible(text, 600)));
     }
 
-    /** Empty if the mode was not checked in this run. */
+    /** Returns the status of a mode, or empty if this run did not check it. */
     public Optional<ModeStatus> finding(String mode) {
         return Optional.ofNullable(judgement.mode(mode)).map(judgement::status);
     }

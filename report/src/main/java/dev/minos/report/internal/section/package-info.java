@@ -1,4 +1,6 @@
-/** One class for each part of the page. Start at {@link RunSection}. Not API. */
+/**
+ * Builds the sections of a run's page, with one class for each. Start at {@link RunSection}. The package is not API.
+ */
 @NullMarked
 package dev.minos.report.internal.section;
 

@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** All runs, suites and searches below a directory, newest first, as far as their small files tell of them. */
+/** Lists all runs, suites and searches below a directory, newest first. It reads only their small files. */
 public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> searches) {
     /**
      * One run, suite or search.
@@ -28,8 +28,8 @@ public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> search
      * @param path relative to the root, with slashes
      * @param verdict the outcome in the words of the terminal
      * @param sentence the result of a search, which has no modes
-     * @param answersPerSecond -1 where no page has been made of the run yet
-     * @param silenceMillis the longest time without an answered write; -1 unknown
+     * @param answersPerSecond -1 if the run has no page yet
+     * @param silenceMillis the longest time without a served write; -1 if unknown
      */
     public record Entry(
             String path,
@@ -42,7 +42,7 @@ public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> search
             String sentence,
             double answersPerSecond,
             double silenceMillis) {
-        /** Of a suite, or of a run whose files are damaged. */
+        /** Creates the entry of a suite, or of a run whose files are damaged. */
         Entry(String path, String name, String started, Conclusion outcome) {
             this(path, name, "", started, outcome, RunVerdict.outcome(outcome), List.of(), "", -1, -1);
         }
@@ -62,10 +62,12 @@ public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> search
     /** One read mode of a run. */
     public record Mode(ModeResult verdict, ModeStatus finding) {}
 
-    /** What of it to show; an empty field lets everything through. */
+    /** Selects the entries to show. An empty field matches every entry. */
     public record Filter(String scenario, String system, String verdict, String words) {}
 
-    /** A run whose files are broken is listed too, as unknown: it must be possible to look at it and to delete it. */
+    /**
+     * Returns all entries. A run with damaged files is listed as unknown, so that the user can inspect and delete it.
+     */
     public List<Entry> entries() throws IOException {
         List<Entry> entries = new ArrayList<>();
         for (Path name : directories(root)) {
@@ -154,7 +156,10 @@ public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> search
         return root.relativize(run).toString().replace('\\', '/');
     }
 
-    /** Links are left out: {@code latest} would list its run twice. So is what a failed deletion has hidden. */
+    /**
+     * Returns the subdirectories without symbolic links, since {@code latest} would list its run twice, and without the
+     * hidden remains of a failed deletion.
+     */
     private static List<Path> directories(Path parent) throws IOException {
         try (Stream<Path> children = Files.list(parent)) {
             return children.filter(child -> Files.isDirectory(child) && !Files.isSymbolicLink(child))

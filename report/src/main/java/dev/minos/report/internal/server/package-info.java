@@ -1,4 +1,4 @@
-/** The list of runs that {@code minos serve} shows. Not API. */
+/** Builds the list of runs that {@code minos serve} shows. The package is not API. */
 @NullMarked
 package dev.minos.report.internal.server;
 

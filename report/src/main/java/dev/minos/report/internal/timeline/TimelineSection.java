@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The timeline of one history, with the data that {@code timeline-data.js} reads. Times are microseconds, or -1 if unknown. */
 public final class TimelineSection {
-    /** What all timelines of a page may take. */
+    /** The size limit for all timelines of a page together. */
     public static final int ROOM_BYTES = 5_000_000;
 
     private static final int MAX_OPERATIONS = 200_000;
@@ -58,7 +58,7 @@ public final class TimelineSection {
 
     private record Fault(long from, long to, String name) {}
 
-    /** @param staleness of the modes for which it was measured */
+    /** @param staleness the staleness of each mode for which it was measured */
     public TimelineSection(Run run, OperationGroups kinds, List<Witnesses> witnesses, List<ReadStaleness> staleness) {
         this.staleness = List.copyOf(staleness);
         for (ReadStaleness reads : staleness) {
@@ -80,7 +80,7 @@ public final class TimelineSection {
                 .toList();
     }
 
-    /** Empty for a history without operations. */
+    /** Returns the section, which is empty for a history without operations. */
     public Markup markup(int roomBytes) {
         Set<Integer> cited =
                 anomalies.stream().flatMap(roles -> roles.keySet().stream()).collect(Collectors.toSet());
@@ -101,7 +101,7 @@ public final class TimelineSection {
                 history.size() > 0, Markup.of("<p class=\"hint\">The page has no room for this timeline.</p>"));
     }
 
-    /** The timeline opens on the first key. */
+    /** Moves the keys of the first anomaly to the front, because the timeline opens on the first key. */
     private List<KeyExcerpt> firstAnomalyFirst(List<KeyExcerpt> keys) {
         Set<Integer> cited =
                 Set.copyOf(WhySection.first(run).map(Violation::operations).orElse(List.of()));
@@ -190,7 +190,7 @@ public final class TimelineSection {
                 key.key(), name, key.total(), key.before(), key.operations().size());
     }
 
-    /** Different keys get different names, also {@code 1} and {@code "1"}. */
+    /** Returns a unique name for a key. Different keys get different names, even {@code 1} and {@code "1"}. */
     private String name(@Nullable Object key) {
         return keyNames.computeIfAbsent(key, unnamed -> unique(Formats.key(unnamed)));
     }
@@ -200,7 +200,10 @@ public final class TimelineSection {
         return uses == 1 ? name : unique(name + " [" + uses + "]");
     }
 
-    /** The order found for a weaker guarantee, such as bounded staleness, is not a linearization. */
+    /**
+     * Returns the data of a mode. Only a linearizable mode has orders: the order found for a weaker guarantee, such as
+     * bounded staleness, is not a linearization.
+     */
     private Mode mode(ModeResult mode, Set<Integer> keys) {
         Map<Integer, int[]> orders = witnesses.stream()
                 .filter(found -> mode.verdict() == ModeResult.Word.LINEARIZABLE
@@ -211,7 +214,10 @@ public final class TimelineSection {
         return new Mode(text(mode.mode()), mode.verdict() == ModeResult.Word.VIOLATED, orders);
     }
 
-    /** An array for each field. Differences compress better than positions and times. */
+    /**
+     * Returns an array for each field of the operations. Some hold differences, which compress better than positions
+     * and times.
+     */
     private Map<String, Object> columns(List<Integer> rows) {
         Map<Integer, Excerpts> excerpts = rows.stream()
                 .collect(Collectors.groupingBy(
@@ -260,7 +266,10 @@ public final class TimelineSection {
         return op.refused() ? OperationText.label(op) : OperationText.what(op, limit);
     }
 
-    /** The number of the value that was read or may have been written, or -1. Labels are too short to compare. */
+    /**
+     * Returns the number of the value that was read or may have been written, or -1. The page compares these numbers,
+     * because labels are abridged.
+     */
     private int value(int i) {
         if (WRITES.contains(history.f(i))) {
             int written = history.f(i).equals(Operation.DELETE) ? Values.NULL : history.argument(i);

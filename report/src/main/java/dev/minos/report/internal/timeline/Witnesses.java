@@ -29,7 +29,10 @@ public record Witnesses(String mode, History history, List<KeyResult> keys) {
         keys = List.copyOf(keys);
     }
 
-    /** A run stores no order, so its linearizable modes are checked again. Only registers are checked as recorded. */
+    /**
+     * Checks the linearizable modes again, because a run stores no linearization. It does so only for registers, whose
+     * history is checked as recorded.
+     */
     public static List<Witnesses> of(Run run) throws IOException {
         List<Witnesses> all = new ArrayList<>();
         for (ModeResult mode : isOfRegisters(run) ? run.verdicts() : List.<ModeResult>of()) {
@@ -55,7 +58,9 @@ public record Witnesses(String mode, History history, List<KeyResult> keys) {
         }
     }
 
-    /** For each of these key numbers that has a linearization, the positions of its invocations in that order. */
+    /**
+     * Returns, for each of these key numbers that has a linearization, the positions of its invocations in that order.
+     */
     Map<Integer, int[]> orders(Set<Integer> wanted) {
         Map<Integer, int[]> orders = new HashMap<>();
         for (KeyResult result : keys) {

@@ -1,4 +1,4 @@
-/** The timeline of a key: {@code TimelineSection} packs the operations, and {@code timeline.js} shows them. */
+/** Builds the timeline of a key. {@code TimelineSection} packs the operations, and {@code timeline.js} shows them. */
 @NullMarked
 package dev.minos.report.internal.timeline;
 

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A scenario while something of it is being changed; what each part means is said there. Belongs to one thread. */
+/** A mutable copy of a {@link Scenario}, which documents the fields. It belongs to one thread. */
 public final class ScenarioBuilder {
     public String name;
     public String description;
@@ -76,7 +76,7 @@ public final class ScenarioBuilder {
                 timing.writeback());
     }
 
-    /** A new scenario. What the change does not set is as in a file that omits it. */
+    /** Returns a new scenario. Components that {@code change} does not set have the defaults of a scenario file. */
     public static Scenario of(
             String name,
             String description,
@@ -109,7 +109,7 @@ public final class ScenarioBuilder {
                 change);
     }
 
-    /** The same scenario but for what is changed. */
+    /** Returns a copy of the scenario with {@code change} applied. */
     public static Scenario of(Scenario scenario, Consumer<ScenarioBuilder> change) {
         ScenarioBuilder draft = new ScenarioBuilder(scenario);
         change.accept(draft);

@@ -75,7 +75,10 @@ public final class Presence {
         sightings.add(new Sighting(row, coverage, shown));
     }
 
-    /** The same for one key, of a caller that chooses the answers for each key itself; null if the key was absent. */
+    /**
+     * Records that operation {@code row} returned this value for one key; null means that the key was absent. It is for
+     * callers that choose the responses for each key themselves.
+     */
     void shows(int row, String key, @Nullable String value) {
         ofOneKey.computeIfAbsent(key, unused -> new ArrayList<>())
                 .add(new Sighting(row, any -> true, value == null ? Map.of() : Map.of(key, value)));
@@ -90,7 +93,10 @@ public final class Presence {
         judge(findings, UnaryOperator.identity());
     }
 
-    /** The same for a caller whose keys and values are not those of the history, and who rewords the counterexamples. */
+    /**
+     * Checks each key as {@link #judge(Findings)} does, and rewords the counterexamples. It is for callers whose keys
+     * and values are not those of the history.
+     */
     public void judge(Findings findings, UnaryOperator<Counterexample> wording) {
         long deadline = startNanos + options.timeout().toNanos();
         Map<String, List<Change>> byKey = new HashMap<>();

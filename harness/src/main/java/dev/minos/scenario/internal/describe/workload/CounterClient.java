@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A client of counters; what an add is stands on {@link CounterWorkload}. */
+/** A client that reads counters and adds to them. {@link CounterWorkload} explains how an add works. */
 final class CounterClient implements WorkloadClients.Client {
     private final WorkloadRun run;
     private final ClientSession session;
@@ -26,10 +26,10 @@ final class CounterClient implements WorkloadClients.Client {
     private final String cheapMode;
     private final List<String> counters;
     private final boolean repeatsWrites;
-    /** What this client believes each counter to hold: what it last saw, or made of it. */
+    /** The value that this client last read from each counter, or wrote to it. */
     private final Map<String, Belief> beliefs = new HashMap<>();
 
-    /** The text under a key; null where there is none. */
+    /** The text of a counter's key; null if the key is absent. */
     private record Belief(@Nullable String text) {
         boolean isGarbled() {
             return text != null && StoredNumbers.number(text) instanceof String;
@@ -48,7 +48,7 @@ final class CounterClient implements WorkloadClients.Client {
         this.store = new Retries(run, session);
         this.cheapMode = ReadMode.withRole(run.workload().systemModes(), ReadMode.Role.LEADER_LOCAL)
                 .map(ReadMode::name)
-                // Reads in a mode that is only declared would be in no history.
+                // Reads in a mode that the workload does not use would not be recorded.
                 .filter(run.workload().readModes()::contains)
                 .orElseGet(run.workload()::strongestMode);
     }
@@ -69,12 +69,15 @@ final class CounterClient implements WorkloadClients.Client {
         });
     }
 
-    /** Until it is counted, or clients shall stop. Refused attempts have not counted; each new one has a new name. */
+    /**
+     * Retries the compare-and-set until it succeeds, ends without a decision, or the clients are told to stop. A
+     * mismatch has no effect, so each new attempt gets a new idempotency key.
+     */
     private Reply add(String key, long amount) {
         while (true) {
             Belief before = beliefs.get(key);
             if (before == null || before.isGarbled()) {
-                // Which level this reads at does not matter: the compare-and-set finds out.
+                // A stale value does no harm here, because the compare-and-set detects it.
                 Reply read = store.read(new Request.Read(key, cheapMode), CounterState::number);
                 if (read.outcome() != Outcome.OK) {
                     return Reply.fail("nothing was sent: " + read.error(), read.node());

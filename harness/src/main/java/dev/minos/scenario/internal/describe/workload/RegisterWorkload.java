@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
 /**
- * Keys that hold values: {@code write}, {@code cas}, {@code delete} and reads in every mode, one attempt each, recorded
- * under these names and judged by the model {@code kv}. The usual workload.
+ * The default workload, whose keys are registers. It sends {@code write}, {@code cas}, {@code delete} and reads in
+ * every mode, with one attempt each. They are recorded under these names and checked against the model {@code kv}.
  */
 public final class RegisterWorkload implements WorkloadProvider, Range.Declared {
     /** The workload of a scenario that names none. */
@@ -78,7 +78,7 @@ public final class RegisterWorkload implements WorkloadProvider, Range.Declared 
                         "the run keeps no history in memory");
     }
 
-    /** Sends each request once, to its own node. */
+    /** Returns a client that sends each request once, to its own node. */
     private static WorkloadClients.Client client(
             WorkloadRun run, ClientSession session, RegisterKeys keys, KeysAtRisk atRisk, RacingClient racer) {
         Generator generator = new Generator(session.number());

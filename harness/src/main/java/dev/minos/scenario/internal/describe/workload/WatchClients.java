@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Writers and watchers of one run, and how the watchers come to its end. */
+/** Creates the writers and watchers of one run, and lets the watchers catch up at its end. */
 final class WatchClients implements WorkloadClients {
     private static final String END = "end";
 
@@ -40,7 +40,9 @@ final class WatchClients implements WorkloadClients {
         return watcher;
     }
 
-    /** Writes and deletes what others watch, each change until the store has decided it. */
+    /**
+     * Returns a client that writes and deletes the watched keys. It retries each change until the store has decided it.
+     */
     private Client writer(ClientSession session) {
         Retries store = new Retries(run, session);
         Generator generator = new Generator(session.number());
@@ -51,7 +53,9 @@ final class WatchClients implements WorkloadClients {
         };
     }
 
-    /** Writes a last key, and has every watcher go on until it is told of it: nothing is behind it. */
+    /**
+     * Writes a last key, and lets every watcher continue until it receives that write, which no other change follows.
+     */
     @Override
     public List<String> finish(ClientSession session) throws InterruptedException {
         List<String> wrong = new ArrayList<>();
@@ -77,8 +81,9 @@ final class WatchClients implements WorkloadClients {
     }
 
     /**
-     * Returns null if no write is acknowledged. A store that has lost writes uses their versions again, and a watcher
-     * skips those. So the writes go on until they are ahead of every watcher, and the history shows what it skipped.
+     * Returns the last key written, or null if no write is acknowledged. A store that has lost writes reuses their
+     * versions, and a watcher skips those. So the writes go on until they are ahead of every watcher, and the history
+     * shows what each skipped.
      */
     private @Nullable String writeLastKey(ClientSession session) throws InterruptedException {
         long latest = watchers.stream().mapToLong(Watcher::latestVersion).max().orElse(-1);
@@ -92,7 +97,10 @@ final class WatchClients implements WorkloadClients {
         return WatchWorkload.PREFIX + END + lastKeys;
     }
 
-    /** Tells whether that time is over. What the machine loses meanwhile does not count. */
+    /**
+     * Returns a test of whether the recovery time, counted from now, is over. Time lost to an overloaded machine does
+     * not count.
+     */
     private BooleanSupplier recoveryTimeFromNow() {
         long since = System.nanoTime();
         return () -> run.isOver(since, run.settleWithin());

@@ -29,12 +29,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the clients of one run share, with the parts that only the harness uses. The final checks add their reads. */
+/**
+ * The state that the clients of one run share, including the parts that only the harness uses. A subclass adds the
+ * reads of the final checks.
+ */
 public abstract class ClientContext implements BuiltInRun {
-    /** Of the keys with which the final checks test that writes are accepted. They are in no history. */
+    /**
+     * The prefix of the keys with which the final checks test that writes are accepted. These keys are in no history.
+     */
     public static final String PROBE_PREFIX = "final-";
 
-    /** Each final check may wait so long, so that a cluster which recovered just in time can pass it. */
+    /** The least time that each final check may wait, so that a cluster which recovered just in time can pass it. */
     private static final Duration LEAST_PATIENCE = Duration.ofSeconds(5);
 
     /** After this time without a write or a change of faults, backing off adds at most 5% to the measured outage. */
@@ -80,7 +85,8 @@ public abstract class ClientContext implements BuiltInRun {
         this.writeOnceInterval = writeOnceInterval;
         this.otherReads = otherReads;
         this.healthy = new ServiceTally(system, Baseline.NONE);
-        // One number more than there are clients: set-up and final reads have a process of their own.
+        // The set-up and the final reads have a process of their own, so there is one more process than there are
+        // clients.
         this.closingLog = new ClientLog(recorder, state, workload.clients(), workload.clients() + 1);
     }
 
@@ -88,7 +94,7 @@ public abstract class ClientContext implements BuiltInRun {
         return recorder;
     }
 
-    /** The operations so far; none in an endless run, which keeps no history in memory. */
+    /** Returns the operations so far. The history is empty in an endless run, which keeps none in memory. */
     public History history() {
         return state.isEndless() ? History.builder().build() : recorder.snapshot();
     }
@@ -97,12 +103,12 @@ public abstract class ClientContext implements BuiltInRun {
         return state;
     }
 
-    /** A log for client {@code number} of this run. */
+    /** Returns a log for client {@code number} of this run. */
     public ClientLog log(int number) {
         return new ClientLog(recorder, state, number, workload.clients() + 1);
     }
 
-    /** The log of what is done while no client runs. Belongs to the thread of the run. */
+    /** Returns the log for the set-up and the final reads, when no client runs. It belongs to the thread of the run. */
     public ClientLog closingLog() {
         return closingLog;
     }
@@ -115,7 +121,9 @@ public abstract class ClientContext implements BuiltInRun {
         return workload.guarantee(mode);
     }
 
-    /** The workload's read modes, the strongest first. If it has none, the system's strongest. */
+    /**
+     * Returns the workload's read modes, the strongest first, or the system's strongest mode if the workload has none.
+     */
     public List<String> modesByStrength() {
         List<ReadMode.Role> order = List.of(
                 ReadMode.Role.STRONGEST, ReadMode.Role.LEADER_LOCAL, ReadMode.Role.OTHER, ReadMode.Role.NODE_LOCAL);
@@ -129,7 +137,7 @@ public abstract class ClientContext implements BuiltInRun {
         return modes.isEmpty() ? List.of(workload.strongestMode()) : modes;
     }
 
-    /** To be called before the clients start. */
+    /** Sets the run's policy, the test for a node that is down, and the baseline. Call it before the clients start. */
     public void follow(RunPolicy other, Predicate<String> isNodeDown, Baseline measured) {
         policy = other;
         isDown = isNodeDown;
@@ -152,7 +160,9 @@ public abstract class ClientContext implements BuiltInRun {
         return policy.adaptsTraffic() && (isLongOutage || isDown.test(node));
     }
 
-    /** What the nodes do until this is called shows how the healthy cluster behaves. */
+    /**
+     * Notes that a fault has begun or ended. The responses before the first call show how the healthy cluster behaves.
+     */
     public void disturb() {
         disturbedNanos = otherReads.now();
     }
@@ -163,7 +173,7 @@ public abstract class ClientContext implements BuiltInRun {
     }
 
     void responded(String node, Request request, Reply reply) {
-        // In a run without faults, a refusal of a final read must not excuse itself.
+        // In a run without faults, a refused final read must not count as healthy behaviour, or it would excuse itself.
         if (disturbedNanos < 0 && !isStopping()) {
             healthy.responded(node, request, reply);
         }
@@ -228,7 +238,7 @@ public abstract class ClientContext implements BuiltInRun {
         return found;
     }
 
-    /** From now on, waits make up for the time that this machine loses. */
+    /** Makes later waits compensate for the time that an overloaded machine loses. */
     public void allowFor(UsableTime load) {
         machine = load;
     }
@@ -240,7 +250,7 @@ public abstract class ClientContext implements BuiltInRun {
                 <= 0;
     }
 
-    /** Charges the usable part of a wait that began at this {@link System#nanoTime}. */
+    /** Charges the usable part of a wait that began at this {@link System#nanoTime} to the cluster's recovery time. */
     public void waitedSince(long nanos) {
         waited(machine.ofLast(Duration.ofNanos(System.nanoTime() - nanos)));
     }
@@ -250,33 +260,39 @@ public abstract class ClientContext implements BuiltInRun {
         waitedNanos.addAndGet(time.toNanos());
     }
 
-    /** The part of {@link #settleWithin} that healing and the earlier final checks have left. */
+    /** Returns the part of {@link #settleWithin} that healing and the earlier final checks have left. */
     public Duration timeLeft() {
         Duration least = Collections.min(List.of(LEAST_PATIENCE, settleWithin));
         return Collections.max(List.of(least, settleWithin.minusNanos(waitedNanos.get())));
     }
 
-    /** A workload's set-up has its full time even after a crash, or its failure would count against the testbed. */
+    /**
+     * Returns whether further waiting cannot change the outcome. A workload's set-up keeps its full time even after a
+     * crash, or its failure would count against the testbed.
+     */
     public boolean isDecided() {
         return isOverdue || (state.clientsShallStop() && hasFailed());
     }
 
-    /** A final check has missed its deadline, so later ones are made only once, for the history. */
+    /** Notes that a final check has missed its deadline. Later checks then make only one attempt, for the history. */
     public void stopWaiting() {
         isOverdue = true;
     }
 
-    /** Whether the run has failed, whatever the final checks find. */
+    /** Returns whether the run has failed, whatever the final checks find. */
     public boolean hasFailed() {
         return state.hasFailed() || hasCrashed();
     }
 
-    /** Whether a node has exited by itself, or the system reports a failure of its own. */
+    /** Returns whether a node has exited by itself, or the system reports a failure of its own. */
     public boolean hasCrashed() {
         return !system.crashes().isEmpty() || !FailureSource.failuresOf(system).isEmpty();
     }
 
-    /** The node-local modes through which replicas are compared. One that the clients have used is known to work. */
+    /**
+     * Returns the node-local modes through which replicas are compared. Modes that the clients use come first, since
+     * they are known to work.
+     */
     public List<String> replicaModes() {
         Stream<String> declared =
                 workload.systemModes().stream().map(ReadMode::name).filter(mode -> system.showsReplicas());

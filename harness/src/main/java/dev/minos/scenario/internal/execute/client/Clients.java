@@ -19,8 +19,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the clients of a workload, a thread each, spread over the nodes in turn. What the workload's code throws becomes
- * one of the {@link #failures}. Belongs to the thread of the run, except for {@link #failures}.
+ * Runs each client of a workload on its own thread, and assigns the clients to the nodes in turn. An exception from the
+ * workload's code becomes one of the {@link #failures}. The class belongs to the thread of the run, except for
+ * {@link #failures}.
  */
 public final class Clients implements AutoCloseable {
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
@@ -29,7 +30,7 @@ public final class Clients implements AutoCloseable {
     private final Session closing;
     private final Map<Thread, Session> threads = new LinkedHashMap<>();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
-    /** Null if they could not be created or set up. */
+    /** The workload's clients; null if they could not be created or set up. */
     private @Nullable WorkloadClients workload;
 
     private int successors;
@@ -43,7 +44,7 @@ public final class Clients implements AutoCloseable {
         return start(context, context.system().nodes(), random);
     }
 
-    /** @param homes the nodes that are talked to, in turn */
+    /** @param homes the nodes to which the clients are assigned in turn */
     public static Clients start(ClientContext context, List<String> homes, SplittableRandom random)
             throws InterruptedException {
         List<Session> sessions = new ArrayList<>();
@@ -96,16 +97,19 @@ public final class Clients implements AutoCloseable {
         context.state().enough();
     }
 
-    /** What the workload's code has thrown. A run with fewer clients than its scenario names is not that scenario. */
+    /**
+     * Returns the exceptions of the workload's code, as text. They fail the run, because it no longer has the clients
+     * that its scenario names.
+     */
     public List<String> failures() {
         List<String> all = List.copyOf(failures);
         return all.size() < 2 ? all : List.of(all.get(0) + ", and " + (all.size() - 1) + " more");
     }
 
-    /** Whether all of them ended in time. */
+    /** Stops the clients, and returns whether all of them ended in time. */
     public boolean stop(Duration patience) throws InterruptedException {
         context.state().stopClients();
-        // Ends their pauses.
+        // Wake the clients that are pausing.
         threads.keySet().forEach(LockSupport::unpark);
         long deadline = System.nanoTime() + patience.toNanos();
         for (Thread thread : threads.keySet()) {
@@ -115,7 +119,10 @@ public final class Clients implements AutoCloseable {
         return threads.keySet().stream().noneMatch(Thread::isAlive);
     }
 
-    /** Runs the workload's final reads and returns the liveness failures that they found. May add to {@link #failures}. */
+    /**
+     * Runs the workload's final reads and returns the liveness failures that they found. It may add to
+     * {@link #failures}.
+     */
     public List<String> finish() throws InterruptedException {
         try (closing) {
             return workload == null ? List.of() : List.copyOf(workload.finish(closing));
@@ -132,7 +139,10 @@ public final class Clients implements AutoCloseable {
         }
     }
 
-    /** Has a new client at each node repeat an operation until the check passes, and returns its failure. */
+    /**
+     * Lets a new client at each node repeat an operation until the check passes. Returns the check's failure, or null
+     * if it passed.
+     */
     public @Nullable String repeat(OperationKind operation, Supplier<@Nullable String> check)
             throws InterruptedException {
         ClientGroup group = new ClientGroup(1, 0, Map.of(operation, 1));

@@ -16,12 +16,15 @@ import java.util.Map;
  * and read-your-writes cannot be violated by a client that never writes.
  */
 public final class ModeClients {
-    /** Operations a second of an added client: enough to time an outage, and little load. */
+    /** The operations per second of an added client, which are enough to time an outage and add little load. */
     private static final int ADDED_RATE = 10;
 
     private ModeClients() {}
 
-    /** Idempotent. A workload with one read mode has nothing to compare, and is returned unchanged. */
+    /**
+     * Returns the workload with separate clients for each read mode. The method is idempotent. A workload with one read
+     * mode has nothing to compare, and is returned unchanged.
+     */
     public static Workload separate(Workload workload, int nodes) {
         if (workload.readModes().size() < 2) {
             return workload;
@@ -44,7 +47,10 @@ public final class ModeClients {
         return workload.withGroups(groups);
     }
 
-    /** One group for each mode, at the same nodes. They divide the rate or, in a closed loop, the clients. */
+    /**
+     * Splits a group into one for each mode, at the same nodes. The parts divide the rate or, in a closed loop, the
+     * clients.
+     */
     private static List<ClientGroup> split(ClientGroup group, Workload workload, int nodes) {
         if (group.mix().keySet().stream().anyMatch(operation -> operation.mode() == null)) {
             return List.of(group);

@@ -36,7 +36,10 @@ public final class RateLimiter {
         keep(turn, () -> false);
     }
 
-    /** The same for a client that backs off while its node is down. It notices the return within one pause. */
+    /**
+     * Repeats {@code turn} until the clients are told to stop, and backs off while the client's node is down. The
+     * client notices the node's return within one pause.
+     */
     void keep(Supplier<Reply> turn, BooleanSupplier isDown) {
         int failures = 0;
         long due = System.nanoTime();

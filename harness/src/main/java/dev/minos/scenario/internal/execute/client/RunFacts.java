@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
  */
 public record RunFacts(
         Scenario scenario, RunOrigin origin, RunDirectory directory, Instant started, LongSupplier clock) {
-    /** The same facts with the read modes that the system declares, each with clients of its own. */
+    /** Returns a copy whose scenario has the read modes that the system declares, each with clients of its own. */
     public RunFacts on(SystemUnderTest system) {
         List<ReadMode> modes = StoreTraits.of(system)
                 .modesFor(system.readModes(), scenario.workload().kind().needs());

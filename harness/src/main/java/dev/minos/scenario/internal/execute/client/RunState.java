@@ -15,9 +15,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What the threads of a run tell each other. Safe for use by many threads. */
+/** The mutable state that the threads of a run share. It is thread-safe. */
 public final class RunState {
-    /** When a signal ends the testbed its nodes may be gone a moment before it knows why. */
+    /** How long to wait for an interrupt, since a signal may end the nodes a moment before the testbed notices it. */
     private static final Duration SIGNAL_PATIENCE = Duration.ofMillis(500);
 
     private final LongAdder operations = new LongAdder();
@@ -38,7 +38,7 @@ public final class RunState {
     private volatile long faultsBegunNanos = createdNanos;
     private volatile Listener listener = (operation, node, reply, tookNanos) -> {};
 
-    /** What the workloads that run under the same faults have in common. */
+    /** The state that all workloads under the same faults share. */
     private static final class Shared {
         private volatile Pace pace = new Pace(null);
         private volatile boolean interrupted;
@@ -51,12 +51,12 @@ public final class RunState {
         shared = new Shared();
     }
 
-    /** The state of a workload that has the pace of another, and ends with it. */
+    /** Creates the state of a further workload, which has the pace of {@code other} and ends with it. */
     public RunState(RunState other) {
         shared = other.shared;
     }
 
-    /** Gets each operation as it completes, on its client's thread. */
+    /** Receives each operation as it completes, on its client's thread. */
     public interface Listener {
         void completed(Invocation operation, String node, Reply reply, long tookNanos);
     }
@@ -69,13 +69,13 @@ public final class RunState {
         return listener;
     }
 
-    /** From now on {@code other} hears of every answer, by the clock {@code clock}, until the clients stop. */
+    /** Reports each later completion to {@code other}, timed by {@code clock}, until the clients stop. */
     public void tellOf(RunningTally other, LongSupplier clock) {
         this.clock = clock;
         tally = other;
     }
 
-    /** Whether the run has no end, and so keeps no history in memory. */
+    /** Returns whether the run has no end, and so keeps no history in memory. */
     boolean isEndless() {
         return tally != null;
     }
@@ -90,7 +90,7 @@ public final class RunState {
         meter.completed(kind, reply.outcome(), reply.refusal() != null, nanos);
     }
 
-    /** To be called before the clients start. */
+    /** Sets the load at which the clients run. Call it before they start. */
     public void runAt(@Nullable Load load) {
         shared.pace = new Pace(load);
     }
@@ -112,7 +112,7 @@ public final class RunState {
         return wroteNanos == 0 ? elapsed() : Duration.ofNanos(System.nanoTime() - wroteNanos);
     }
 
-    /** The final reads of one of the workloads are waiting for replicas that differ here, or for none. */
+    /** Notes where the replicas differ while a workload's final reads wait for them to converge; null ends the wait. */
     public void awaitConvergence(@Nullable String where) {
         shared.difference = where;
     }
@@ -133,7 +133,7 @@ public final class RunState {
         clientsShallStop = true;
     }
 
-    /** Somebody wants the run to end now: heal, stop, judge what there is. */
+    /** Ends the run at the user's request. The run heals its faults, stops, and judges what it has recorded. */
     public void interrupt() {
         RunningTally follower = tally;
         if (follower != null) {
@@ -146,7 +146,10 @@ public final class RunState {
         return shared.interrupted;
     }
 
-    /** What the run was to find has been seen: heal, let the cluster recover, judge. */
+    /**
+     * Ends the faults because the run has found what it was looking for. The run heals them, lets the cluster recover,
+     * and is judged.
+     */
     public void enough() {
         enough = true;
         shared.enough = true;
@@ -156,7 +159,7 @@ public final class RunState {
         return shared.enough && !enough;
     }
 
-    /** A guarantee of one of the workloads is violated: nothing that the final checks find can change the outcome. */
+    /** Notes that a workload's guarantee is violated, so that the final checks cannot change the outcome. */
     public void fail() {
         shared.failed = true;
     }
@@ -165,12 +168,12 @@ public final class RunState {
         return shared.failed;
     }
 
-    /** Whether nothing more is to be broken, nor anything waited for. */
+    /** Returns whether the run is ending, and so must inject no more faults and end its waits. */
     public boolean ending() {
         return shared.interrupted || shared.enough;
     }
 
-    /** Whether somebody wants the run to end, or says so in a moment. */
+    /** Returns whether the run is interrupted now or within {@link #SIGNAL_PATIENCE}. */
     public boolean interruptedSoon() throws InterruptedException {
         if (!Waiting.until(() -> shared.interrupted, SIGNAL_PATIENCE) && Thread.interrupted()) {
             throw new InterruptedException();
@@ -178,7 +181,10 @@ public final class RunState {
         return shared.interrupted;
     }
 
-    /** A signal that ends the testbed ends its nodes, too: what is wrong then is nobody's fault. */
+    /**
+     * Returns the failures, or none if the run is interrupted: a signal that ends the testbed also ends its nodes,
+     * which is not the store's fault.
+     */
     public <T> List<T> unlessInterrupted(List<T> wrong) throws InterruptedException {
         return wrong.isEmpty() || !interruptedSoon() ? wrong : List.of();
     }
@@ -193,13 +199,13 @@ public final class RunState {
         phase = next;
     }
 
-    /** The time of each phase so far, in their order. */
+    /** Returns the time of each phase so far, in their order. */
     public synchronized Map<String, Long> phaseMillis() {
         enter(phase);
         return new LinkedHashMap<>(phaseMillis);
     }
 
-    /** The faults end once the time since their first step meets the condition. The run then goes on as usual. */
+    /** Makes the faults end once the time since their first step meets the condition. The run then goes on as usual. */
     public void limitFaults(Predicate<Duration> isOver) {
         isOverBudget = isOver;
     }
@@ -214,17 +220,20 @@ public final class RunState {
         return isOverBudget.test(Duration.ofNanos(System.nanoTime() - faultsBegunNanos));
     }
 
-    /** The cluster serves and clients start: from now on the scenario's times count. */
+    /** Starts the scenario's time. Call it when the cluster serves and the clients start. */
     public void begin() {
         begunNanos = System.nanoTime();
     }
 
-    /** The time that the run's files and its report give to this moment; it includes the start of the cluster. */
+    /**
+     * Returns the time since the run was created, as its files and its report count it. It includes the start of the
+     * cluster.
+     */
     public Duration age() {
         return Duration.ofNanos(System.nanoTime() - createdNanos);
     }
 
-    /** How long the scenario has been going on; nothing before it began. */
+    /** Returns the time since the clients started, or zero before that. */
     public Duration elapsed() {
         return begunNanos == 0 ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - begunNanos);
     }

@@ -88,7 +88,10 @@ final class EventLog {
         return () -> fired.stream().anyMatch(watch -> watch.trigger.delay().isZero() && watches.contains(watch));
     }
 
-    /** The same for a call that has yet to take effect. */
+    /**
+     * Records a disk call that has yet to take effect. The result tells whether a fault that the call triggered without
+     * a delay has yet to strike.
+     */
     BooleanSupplier called(String node, DiskCall call) {
         return happened(Event.FILE, node, FileStep.BEFORE + call.step().text(), call);
     }

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Observes a running cluster. It follows each node's process and log on a thread of its own, listens to the disks, and
- * is told of statuses and faults. Safe for use by many threads.
+ * receives the statuses and faults. It is thread-safe.
  */
 public final class EventMonitor implements Events, AutoCloseable {
     private static final Set<Event> OF_STATUS =
@@ -56,7 +56,7 @@ public final class EventMonitor implements Events, AutoCloseable {
     private static final Set<Event> OF_PROCESS = Set.of(Event.RESTART, Event.SNAPSHOT, Event.LOG);
     private static final long ARMED_NANOS = Duration.ofMillis(2).toNanos();
     private static final long IDLE_NANOS = Duration.ofMillis(50).toNanos();
-    /** Each look at a log on another host is a round trip. */
+    /** A log on another host is polled so many times less often, because each poll is a round trip. */
     private static final int REMOTE_FACTOR = 10;
 
     private final SystemUnderTest system;
@@ -133,7 +133,7 @@ public final class EventMonitor implements Events, AutoCloseable {
         }
     }
 
-    /** A node or a service that is no process of the testbed counts as running. */
+    /** Returns whether a node is running. A node or service that is not a process of the testbed counts as running. */
     private boolean isRunning(String node) {
         NodeProcess process = processes.get(node);
         return process == null || process.isAlive();
@@ -220,7 +220,7 @@ public final class EventMonitor implements Events, AutoCloseable {
         templates.add(line);
     }
 
-    /** A node's status; null if it did not respond. */
+    /** Takes a node's latest status, which is null if the node did not respond. */
     public void status(String node, @Nullable NodeStatus status) {
         if (status == null) {
             elections.failed(node);
@@ -232,7 +232,7 @@ public final class EventMonitor implements Events, AutoCloseable {
         }
     }
 
-    /** The warm-up is over. */
+    /** Marks the end of the warm-up. */
     public void beginFaults() {
         calls.begin("");
     }
@@ -251,12 +251,12 @@ public final class EventMonitor implements Events, AutoCloseable {
         }
     }
 
-    /** Whether a trigger waits for an event that shows in the statuses. */
+    /** Returns whether a trigger waits for an event that shows in the statuses. */
     public boolean awaitsStatus() {
         return log.awaits(OF_STATUS);
     }
 
-    /** Binds {@code first-leader} and the numbered followers. */
+    /** Binds the alias {@code first-leader} to this node, and the numbered followers to the others. */
     public void bind(String leader) {
         fixed.put(Alias.FIRST_LEADER, leader);
         List<String> others = new ArrayList<>(system.nodes());
@@ -312,7 +312,7 @@ public final class EventMonitor implements Events, AutoCloseable {
         return writes.get();
     }
 
-    /** Reads the last log lines and writes the steps and the rare templates. */
+    /** Reads the last log lines and writes the disk calls, their steps and the rare log templates. */
     @Override
     public void close() throws IOException, InterruptedException {
         isClosed = true;

@@ -24,8 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Follows nodes that restart or catch up. A catch-up is often over between two statuses, and many stores report no log
- * position, so a node counts as behind if clients had writes acknowledged while it was away. Safe for use by many
- * threads.
+ * position, so a node counts as behind if clients had writes acknowledged while it was away. The class is thread-safe.
  */
 final class Recoveries {
     /** Statuses are not simultaneous, so a node lags only if it lacks what another had this long ago. */
@@ -74,7 +73,7 @@ final class Recoveries {
         if (entry.phase() == FaultLog.Phase.INSTALLED) {
             take(entry.id(), takenBy(FaultSpan.of(entry), leader));
         } else {
-            // A process that is being stopped may not answer at once, so this holds no lock.
+            // No lock is held here, because a process that is being stopped may be slow to say whether it runs.
             giveBack(entry.id(), nodesOf(entry.id()).stream().filter(isRunning).toList());
         }
     }
@@ -98,7 +97,10 @@ final class Recoveries {
         }
     }
 
-    /** Of a partition, the nodes that no longer hear the leader's majority; without a leader, those that hear fewest. */
+    /**
+     * Returns the nodes that a fault takes away. For a partition, these are the nodes that no longer hear the leader's
+     * majority or, without a leader, the nodes that hear the fewest others.
+     */
     private static List<String> takenBy(FaultSpan fault, @Nullable String leader) {
         Impact impact = fault.impact();
         if (!impact.silencesLinks()) {

@@ -26,12 +26,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a workload's state back, and says what that means for each check. Belongs to one thread.
+ * Reads a workload's state back at the end of a run, and derives the result of each final check. It belongs to one
+ * thread.
  *
- * @param log of the history that has the writes
+ * @param log records the reads in the history that has the writes
  */
 record FinalReads(ClientContext context, ClientLog log) {
-    /** A dead node refuses writes by the thousand. */
+    /** The time limit for reading the keys of failed writes, since a dead node rejects writes by the thousand. */
     private static final Duration READING_ABSENT = Duration.ofSeconds(5);
 
     private static final int MOST_INDETERMINATE = 300;
@@ -69,7 +70,7 @@ record FinalReads(ClientContext context, ClientLog log) {
                 .and(Results.passed(Checks.OTHER_READS));
     }
 
-    /** All but the lost writes. */
+    /** Returns the results of the read-back, except for lost writes. */
     Results ofNodes(ReadBack.Result read) {
         Results found = Results.lateReads(read.late(context.settleWithin()));
         String violation = read.violation();
@@ -87,14 +88,19 @@ record FinalReads(ClientContext context, ClientLog log) {
                         .and(Results.of(Checks.CONVERGENCE, Effect.CHECK_NOT_MADE, why));
     }
 
-    /** A store that withholds keys has not passed. */
+    /**
+     * Returns the effect of keys that the store would not return. They keep the run from passing, unless it is decided
+     * already or is meant to lose writes.
+     */
     private Effect ofWithheld(Scenario scenario) {
         return context.isDecided() || LossProof.isIntended(scenario, context.workload())
                 ? Effect.CHECK_NOT_MADE
                 : Effect.UNTESTED;
     }
 
-    /** Keys that Minos had no time for leave only this check open. */
+    /**
+     * Returns the result of the durability check. Keys that Minos had no time to read leave only this check undecided.
+     */
     private static Results durability(ReadBack.Result read, Effect ofWithheld) {
         int count = read.undecided().size();
         String writes = "the acknowledged writes to " + Plural.count(count, "key");
@@ -105,7 +111,10 @@ record FinalReads(ClientContext context, ClientLog log) {
         return Results.of(read.lost()).and(count == 0 ? Results.NONE : undecided);
     }
 
-    /** A store may serve a mode at its leader alone. No such design explains one node that refuses beside several that serve. */
+    /**
+     * Returns why the final reads could not cover every node, or null. A store may serve a mode only at its leader, but
+     * no such design explains a node that refuses beside several that serve.
+     */
     private @Nullable String whyNotEveryNode() {
         return context.modesByStrength().stream()
                 .filter(mode -> context.healthy().serversBesideRefusals(mode) > 1)
@@ -121,8 +130,9 @@ record FinalReads(ClientContext context, ClientLog log) {
     }
 
     /**
-     * A node that has applied an entry that was never committed often differs from the others in nothing else. Without a
-     * leader's log, though, a write that has reached only some replicas may stay that way.
+     * Returns the keys of the latest indeterminate writes, which are read too: a node that has applied an uncommitted
+     * entry often differs from the others in nothing else. Returns none for a store without a leader's log, where a
+     * write that has reached only some replicas may stay that way.
      */
     private List<String> indeterminate(WorkloadState state) {
         boolean hasLog = context.system().capabilities().contains(Capability.LEADER)
@@ -131,7 +141,7 @@ record FinalReads(ClientContext context, ClientLog log) {
         return keys.subList(Math.max(0, keys.size() - MOST_INDETERMINATE), keys.size());
     }
 
-    /** Lets the check of the history see whether a key exists although its write definitely failed. */
+    /** Reads keys whose writes definitely failed, so that the check of the history sees if one exists nevertheless. */
     void readAbsent(WorkloadState state) throws InterruptedException {
         List<String> keys = RegisterState.shuffled(state.absentKeys());
         WorkloadState absent = new OpaqueState(keys, (key, mode) -> state.read(context, key, mode), "");
@@ -150,7 +160,10 @@ record FinalReads(ClientContext context, ClientLog log) {
                 : List.of();
     }
 
-    /** After a workload's own final reads. Registers are read again if those lack a write, or have left them to Minos. */
+    /**
+     * Checks a workload that has made its own final reads. Registers are read again if those reads lack a write, or if
+     * the workload has left the reads to Minos.
+     */
     private Results readUndescribed(Scenario scenario, History history, int clientOperations)
             throws InterruptedException {
         List<Operation> reads = IntStream.range(clientOperations, history.size())

@@ -30,14 +30,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for the conditions of a scenario, and reports those that were missed. Belongs to the thread of the run. */
+/** Waits for the conditions of a scenario, and reports those that were missed. It belongs to the thread of the run. */
 public final class Conditions {
     private static final Set<Kind> AFTER_HEALING = Set.of(Kind.RESTART, Kind.SNAPSHOT, Kind.RECOVERY);
     private static final String DECLARE = "state under 'promises' in the system file when the store must serve";
     private static final long GLANCE_NANOS = Duration.ofMillis(20).toNanos();
     private static final long STATUS_NANOS = Duration.ofMillis(100).toNanos();
 
-    /** A failover that need not come is awaited for this part of a condition's time. */
+    /** A failover that is not required is awaited only for the condition's time divided by this number. */
     private static final int SHORT_WAIT_DIVISOR = 6;
 
     private final Scenario scenario;
@@ -50,7 +50,7 @@ public final class Conditions {
     private final Map<List<String>, Set<String>> struck = new HashMap<>();
     /** The nodes without which every key was still served. */
     private final Set<String> dispensable = new HashSet<>();
-    /** Why a failover that was not owed has not come; null if none has failed to. */
+    /** Why an optional failover did not happen; null if none was missed. */
     private @Nullable String noFailover;
 
     private Rounds rounds = Rounds.NONE;
@@ -64,7 +64,7 @@ public final class Conditions {
         this.isOver = isOver;
     }
 
-    /** The conditions of one step, which count from its creation. */
+    /** Waits for the conditions of one step, which are counted from the creation of this object. */
     public final class OfStep {
         private final Step step;
         private final Map<Kind, Long> before = new EnumMap<>(Kind.class);
@@ -90,7 +90,10 @@ public final class Conditions {
             return hasFailedOver;
         }
 
-        /** Whether a node that has not been struck yet may show what this one did not. */
+        /**
+         * Returns whether the step should be repeated on a node that it has not struck yet, which may show what this
+         * one did not.
+         */
         public boolean needsNextNode() {
             return needsNextNode;
         }
@@ -102,7 +105,7 @@ public final class Conditions {
             boolean isOwed = (has(Capability.LEADER) && promises.orMajority())
                     || voters - away.size() >= promises.quorum(voters);
             if ((isRandom || !has(Capability.LEADER)) && !situations.isVacant()) {
-                // It has spared the leader.
+                // The fault has spared the leader.
                 return false;
             }
             if (has(Capability.LEADER) && isOwed) {
@@ -119,7 +122,10 @@ public final class Conditions {
             return hasFailedOver;
         }
 
-        /** Waits for as long as what the clients see calls for. */
+        /**
+         * Waits for a failover, for a time that depends on what the clients observe. Returns whether the failover
+         * happened.
+         */
         private boolean watch(long target, Set<String> away, boolean isRandom, boolean isOwed) {
             // A node that is cut off may go on serving until another takes over. A stopped one is missed at once.
             boolean mayLinger = !isRandom
@@ -133,8 +139,8 @@ public final class Conditions {
                 }
                 String key = situations.stoppedKey();
                 boolean isMissed = key != null || situations.isSilent() || has(Capability.LEADER);
-                // Nothing says that the shards of a store have replicas if its file does not even say that it has
-                // shards.
+                // A failover of single keys is required only if the system file declares shards; otherwise they may
+                // have no replicas.
                 boolean isDue = isMissed && isOwed && (situations.isSilent() || has(Capability.SHARDED));
                 boolean mayCome = isMissed ? !isOwed : situations.isInDoubt();
                 Duration wait =
@@ -159,14 +165,17 @@ public final class Conditions {
             return true;
         }
 
-        /** Waits after the faults were healed. */
+        /** Waits for the conditions that can arise only after the step's faults are healed. */
         public void healed() {
             step.reach().stream()
                     .filter(condition -> AFTER_HEALING.contains(condition.kind()))
                     .forEach(condition -> awaitInStep(condition, "after", false));
         }
 
-        /** A fault that did not take effect is reported as such. */
+        /**
+         * Returns whether the condition was met. It does not wait after a fault that did not take effect, which is
+         * reported separately.
+         */
         private boolean awaitInStep(Condition condition, String when, boolean isHeld) {
             String where = when + " '" + String.join(", ", step.faults()) + "'";
             return situations.missedFaults() == missedFaults
@@ -193,7 +202,9 @@ public final class Conditions {
         }
     }
 
-    /** One miss makes the run unknown, so later conditions get no time. */
+    /**
+     * Returns whether to wait for a condition. One missed condition makes the run unknown, so later ones get no time.
+     */
     private boolean isWorthWaiting(Kind kind) {
         return obstacle(kind) == null && missed.isEmpty() && !isOver.getAsBoolean();
     }
@@ -202,7 +213,7 @@ public final class Conditions {
         return Duration.ofNanos(System.nanoTime() - startNanos).compareTo(scenario.reachWithin()) > 0;
     }
 
-    /** Call this just before the step's faults are injected. */
+    /** Starts to count the conditions of a step. Call it just before the step's faults are injected. */
     public OfStep of(Step step) {
         return new OfStep(step);
     }
@@ -231,7 +242,7 @@ public final class Conditions {
                 .forEach(condition -> await(condition, 0, "in the whole run", false));
     }
 
-    /** Whether the condition was met. */
+    /** Waits for a condition, and returns whether it was met. */
     private boolean await(Condition condition, long before, String where, boolean isHeld) {
         Kind kind = condition.kind();
         long start = System.nanoTime();
@@ -279,7 +290,7 @@ public final class Conditions {
         return (system.voters().size() == 2 ? "add a third node if an election needs a majority, or " : "") + DECLARE;
     }
 
-    /** Why this system cannot show the situation; null if it can. */
+    /** Returns why this system cannot show the situation, or null if it can. */
     private @Nullable String obstacle(Kind kind) {
         if (system.nodes().size() == 1 && (kind == Kind.FAILOVER || kind == Kind.SNAPSHOT)) {
             return "the cluster has one node";
@@ -300,14 +311,14 @@ public final class Conditions {
         return system.capabilities().contains(capability);
     }
 
-    /** Why the run has missed its purpose, a clause each. */
+    /** Returns a clause for each condition that the run has missed. */
     public List<String> missed() {
         return List.copyOf(missed);
     }
 
     /**
-     * The times without a leader in which no service is owed. Holding a fault for a slow failover must not convict a store
-     * of a stall under a default that its owner never chose.
+     * Returns the times without a leader in which no service is owed. A fault that is held for a slow failover must not
+     * make the store fail for a stall, under a default deadline that its owner never chose.
      */
     public List<FaultSpan> excused() {
         boolean isBounded = has(Capability.MINOS_NODE) || scenario.timing().statesRecovery();

@@ -31,10 +31,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Counts each {@link Kind} of situation from a run's statuses, faults and responses. Safe for use by many threads. */
+/** Counts each {@link Kind} of situation from a run's statuses, faults and responses. It is thread-safe. */
 public final class Situations {
 
-    /** Only an endless run has more. */
+    /** The number of vacancies that are kept. Only an endless run has more. */
     private static final int MOST_VACANCIES = 10_000;
 
     private final List<String> nodes;
@@ -42,7 +42,7 @@ public final class Situations {
     private final Predicate<Invocation> isWrite;
     private final Map<Kind, Long> counts = new EnumMap<>(Kind.class);
     private final Leadership leadership = new Leadership();
-    /** Null if the nodes report their leader. */
+    /** Infers failovers from the clients' responses; null if the nodes report their leader. */
     private final @Nullable Takeover takeover;
     /** The active faults, by their ids. */
     private final Map<Integer, FaultSpan> active = new HashMap<>();
@@ -50,11 +50,14 @@ public final class Situations {
     private Set<String> away = Set.of();
 
     private final CasRaces races = new CasRaces();
-    /** When each node that has yet to serve again was restarted. */
+    /** The restart time of each node that has not served since its restart. */
     private final Map<String, Long> restarted = new HashMap<>();
-    /** When the faults were healed after which no write has been acknowledged. */
+    /** The healing time of each fault after which no write has been acknowledged yet. */
     private final List<Long> healed = new ArrayList<>();
-    /** From each fault that took the leader away, or any node if none is reported, to the failover or the healing, with the nodes that it took. */
+    /**
+     * The times without a leader, each with the nodes that its fault took away. One begins when a fault takes the
+     * leader away, or any node if no leader is reported, and ends at the failover or the healing.
+     */
     private final List<FaultSpan> vacancies = new ArrayList<>();
 
     private final Set<String> ready = new HashSet<>();
@@ -72,7 +75,10 @@ public final class Situations {
         this.isWrite = isWrite;
     }
 
-    /** If one node takes all writes, all keys stop and resume together, and a follower's refusal says nothing of its key. */
+    /**
+     * Adopts the baseline. If one node takes all writes, all keys stop and resume together, and a follower's refusal
+     * says nothing about its key.
+     */
     public synchronized void follow(Baseline healthy) {
         hasOneWriter = healthy.hasOneWriter() && !isSharded;
     }
@@ -81,7 +87,7 @@ public final class Situations {
         leadership.answered(status, clock.getAsLong());
         if (status.ready()) {
             ready.add(status.node());
-            // Clients cannot tell a failover that no absence has caused.
+            // Count a failover of a shard while no node is away, because the clients cannot detect it.
             if ("follower".equals(roles.put(status.node(), status.role()))
                     && status.role().equals(Lifecycle.SHARD_LEADER)
                     && away().isEmpty()) {
@@ -140,7 +146,7 @@ public final class Situations {
         }
     }
 
-    /** The nodes that are stopped, or cut off from most others. */
+    /** Returns the nodes that are stopped, or cut off from most others. */
     synchronized Set<String> away() {
         return away;
     }
@@ -160,7 +166,7 @@ public final class Situations {
         return takeover == null ? null : takeover.stoppedKey();
     }
 
-    /** An operation of the client of the node {@code home} has just completed. */
+    /** Counts an operation that a client of the node {@code home} has just completed. */
     public synchronized void completed(Invocation operation, String home, Reply reply, long tookNanos) {
         long now = clock.getAsLong();
         long invoked = now - tookNanos;
@@ -186,7 +192,7 @@ public final class Situations {
         }
     }
 
-    /** How many writes have been acknowledged. */
+    /** Returns how many writes have been acknowledged. */
     public synchronized long writes() {
         return count(Kind.WRITE);
     }
@@ -225,7 +231,7 @@ public final class Situations {
         return counts.getOrDefault(kind, 0L);
     }
 
-    /** Whether the count can still rise without another fault. */
+    /** Returns whether the count of this kind can still rise without another fault. */
     synchronized boolean isPending(Kind kind) {
         return switch (kind) {
             case FAILOVER -> !Objects.equals(leadership.newest(), leadership.serving());
@@ -235,7 +241,7 @@ public final class Situations {
         };
     }
 
-    /** The node that was the last to claim leadership; null if none has. */
+    /** Returns the node that was the last to claim leadership; null if none has. */
     synchronized @Nullable String newestLeader() {
         Leadership.Claim newest = leadership.newest();
         return newest == null ? null : newest.node();
@@ -246,7 +252,7 @@ public final class Situations {
                 && Duration.ofNanos(clock.getAsLong() - writtenNanos).compareTo(time) < 0;
     }
 
-    /** Whether an active fault has taken the leader away, and no other node has replaced it. */
+    /** Returns whether an active fault has taken the leader away, and no other node has replaced it. */
     synchronized boolean isVacant() {
         return vacancies.stream().anyMatch(vacancy -> vacancy.toNanos() == Interval.OPEN);
     }
@@ -255,7 +261,7 @@ public final class Situations {
         return List.copyOf(vacancies);
     }
 
-    /** How many faults were skipped, or could not be injected or healed. */
+    /** Returns how many faults were skipped, or could not be injected or healed. */
     synchronized long missedFaults() {
         return missedFaults;
     }

@@ -85,7 +85,7 @@ record KeySpace(int number, boolean isNumeric) {
         return stored;
     }
 
-    /** The same request for other keys; null if it is not a standard one. */
+    /** Returns a copy of the request with its keys renamed, or null if it is not a standard request. */
     static @Nullable Request renamed(Request request, UnaryOperator<String> names) {
         String key = names.apply(request.key());
         if (request instanceof Request.Read read) {

@@ -34,11 +34,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a read mode to what it promises whatever a scenario expects of it: to return only values that were written, and
- * to its {@link Guarantee} where the workload's checker decides another one. Belongs to one thread.
+ * Checks what a read mode promises regardless of the scenario's expectation: that it returns only values that were
+ * written, and its {@link Guarantee} if the workload's checker decides a different one. It belongs to one thread.
  */
 public final class Claims {
-    /** More counterexamples show nothing new, and a page that draws hundreds is unreadable. */
+    /** The number of counterexamples that are kept. More show nothing new, and make the page unreadable. */
     public static final int MOST_VIOLATIONS = 10;
 
     private final Workload workload;
@@ -65,7 +65,7 @@ public final class Claims {
         this.shown = shown;
     }
 
-    /** The result to report: the proof of a broken claim replaces anomalies that the scenario may allow. */
+    /** Returns the result to report. The proof of a broken claim replaces anomalies that the scenario may allow. */
     public CheckResult shown() {
         return shown;
     }
@@ -105,7 +105,10 @@ public final class Claims {
         return checks;
     }
 
-    /** Few counterexamples are kept. If those show only loss, a store's promises could excuse the run. */
+    /**
+     * Returns whether the few counterexamples that are kept show only lost writes. The store's promises could then
+     * excuse the run, although it may also have returned a value that no client wrote.
+     */
     private static boolean mayHideInventedValues(CheckResult own) {
         return own.verdict() != null
                 && own.anomalies().stream().limit(MOST_VIOLATIONS).allMatch(AnomalyKind::mayFollowLoss);
@@ -176,7 +179,10 @@ public final class Claims {
         return "returned " + ValueText.of(unwritten.get(0)) + ", which no client wrote";
     }
 
-    /** Sequential consistency does not compose, so only a linearizable history proves it. Each key can refute it. */
+    /**
+     * Checks sequential consistency. It does not compose, so only a linearizable history proves it, but a single key
+     * can refute it.
+     */
     private CheckResult sequential(CheckResult own, CheckOptions options) {
         if (own.validity() == Validity.VALID && workload.kind().good(mode) == ModeResult.Word.LINEARIZABLE) {
             return own;
@@ -256,15 +262,15 @@ public final class Claims {
     }
 
     /**
-     * What is wrong with a final read that is in no history, as the rest of a sentence about it; null if nothing. Every
-     * acknowledged write precedes such a read, so the writes that it lacks decide.
+     * Returns what is wrong with an unrecorded final read, as the rest of a sentence about it, or null if nothing is.
+     * Every acknowledged write precedes such a read, so the writes that it lacks decide.
      */
     public static @Nullable String ofFinalRead(
             Workload workload, String mode, List<?> unwritten, List<Operation> lacks, long invokedNanos) {
         if (!unwritten.isEmpty()) {
             return returned(unwritten);
         }
-        // Of a mode that the scenario names, its expectation says whether it may lag.
+        // For a mode that the scenario uses, the scenario's expectation decides whether it may lag.
         if (lacks.isEmpty() || workload.readModes().contains(mode)) {
             return null;
         }

@@ -19,7 +19,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Adds Minos' own part to a violation: the operations that it sent more than once. It works for any checker. */
+/**
+ * Adds to a violation the operations that Minos sent more than once, since they may explain it. It works for any
+ * checker.
+ */
 final class FurtherSends {
     private static final String DETAIL = "sent more than once";
     private static final int MOST = 3;
@@ -38,7 +41,7 @@ final class FurtherSends {
         Set<Integer> keys = cited.stream().map(history::key).collect(Collectors.toSet());
         int end = cited.stream().mapToInt(history::ended).max().orElse(0);
         IntPredicate matters = mayExplain(check, history, cited);
-        // A counterexample need not have the change that took effect twice, as with a counter.
+        // A counterexample need not contain the change that took effect twice, for example with a counter.
         List<Integer> others = IntStream.range(0, history.size())
                 .filter(i -> history.resent(i) != null && !indexes.contains(history.index(i)))
                 .filter(i -> keys.contains(history.key(i)) && history.invoked(i) < end)
@@ -60,7 +63,7 @@ final class FurtherSends {
         CheckResult noted = lines.isEmpty() ? check : check.withDetail(DETAIL, lines);
         return resent.stream()
                 .filter(i -> history.outcome(i) == Outcome.FAIL)
-                // Other anomalies cite a mismatch for what it saw.
+                // Other anomalies cite a CAS mismatch only for the value that it observed.
                 .filter(i ->
                         !history.refused(i) || check.anomalies().get(0).name().equals("unwritten-value"))
                 .findFirst()
@@ -70,8 +73,8 @@ final class FurtherSends {
     }
 
     /**
-     * Whether a second effect of an operation could explain the first anomaly. A read has no effect, and a stale read of a
-     * register can only be explained by a second write of the value that it returned.
+     * Returns a test of whether a second effect of an operation could explain the first anomaly. A read has no effect,
+     * and a stale read of a register can only be explained by a second write of the value that it returned.
      */
     private static IntPredicate mayExplain(CheckResult check, History history, List<Integer> cited) {
         Optional<Integer> staleValue = cited.stream()
@@ -92,7 +95,10 @@ final class FurtherSends {
         return history.f(row) + " #" + history.index(row);
     }
 
-    /** Redirects come before the quoted errors, which a workload's ordinary conflicts would let crowd them out. */
+    /**
+     * Returns why the operations were sent again. Redirects come first, or the errors of a workload's ordinary
+     * conflicts would crowd them out.
+     */
     private static String causes(History history, List<Integer> rows) {
         return AnomalyText.first(
                 rows.stream()

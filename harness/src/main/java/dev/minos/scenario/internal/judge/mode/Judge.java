@@ -39,8 +39,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the modes of a workload's history, at the end of a run and in every later check of it. Safe for use by many
- * threads.
+ * Checks the modes of a workload's history, at the end of a run and in every later check of it. It is thread-safe.
  *
  * @param measuring the limits for the measures of weaker consistency; null to skip them
  */
@@ -49,14 +48,17 @@ public record Judge(
     /** The limits of the check at the end of a run. */
     public static final CheckOptions OPTIONS = CheckOptions.defaults().withTimeout(Duration.ofSeconds(60));
 
-    /** The detail of a mode that holds the warnings of its check. */
+    /** The key of the detail that holds the warnings of a mode's check. */
     public static final String WARNINGS = "warnings";
 
-    /** The detail in which the checker counts the keys on which Knossos agreed. */
+    /** The key of the detail in which the checker counts the keys on which Knossos agreed. */
     public static final String KNOSSOS = "Knossos";
 
     private static final Duration MEASURING = Duration.ofSeconds(20);
-    /** Most refutations of sequential consistency take no search. */
+    /**
+     * The time limit for checking a mode's claims. It is short, since most refutations of sequential consistency need
+     * no search.
+     */
     private static final Duration REFUTING = Duration.ofSeconds(5);
 
     /**
@@ -67,7 +69,10 @@ public record Judge(
     public record Checked(
             ModeResult result, CheckResult check, @Nullable String vacuous) {}
 
-    /** Each mode of a scenario, with its measures unless the scenario was generated. Only registers have a choice of engine. */
+    /**
+     * Checks each mode of a scenario, and measures it unless the scenario was generated. The engine applies only to
+     * registers.
+     */
     public static List<ModeResult> all(History history, Scenario scenario, Engine engine) {
         CheckOptions options = scenario.workload().kind().isOfRegisters() ? OPTIONS.withEngine(engine) : OPTIONS;
         CheckOptions measuring = RunPolicy.of(scenario).measuresModes() ? OPTIONS.withTimeout(MEASURING) : null;
@@ -78,7 +83,7 @@ public record Judge(
                 .toList();
     }
 
-    /** Whether some read of this mode has been stale so far: the plainest of all violations. */
+    /** Returns whether a read of this mode has been stale so far, which is the simplest kind of violation. */
     public static boolean isStale(History history, String mode) {
         ModeResult.StaleReads reads = staleReads(history.withReadsOf(mode), mode);
         return reads != null && reads.stale() > 0;
@@ -88,7 +93,7 @@ public record Judge(
         return ofModes(history).apply(mode, expectation);
     }
 
-    /** Checks any mode of one history, and builds the workload's state at most once. */
+    /** Returns a function that checks any mode of one history, and builds the workload's state at most once. */
     public BiFunction<String, Expectation, Checked> ofModes(History history) {
         AtomicReference<@Nullable WorkloadState> built = new AtomicReference<>();
         Supplier<@Nullable WorkloadState> state = () -> built.updateAndGet(
@@ -123,12 +128,15 @@ public record Judge(
         return new Checked(completed(result, stale, measures, bounded.bound(), claimed), check, vacuous);
     }
 
-    /** Whether a mode's check is one of linearizability, on the history without the reads of other modes. */
+    /** Returns whether a mode's check is one of linearizability, on the history without the reads of other modes. */
     public boolean isOfRegisters() {
         return workload.kind().isOfRegisters();
     }
 
-    /** Without the many reads at the end that find a write-once key, which would dilute the share of stale reads. */
+    /**
+     * Measures staleness without the many reads that find a write-once key, which would dilute the share of stale
+     * reads.
+     */
     public static Staleness staleness(History history) {
         return Staleness.of(history.select(i -> history.mode(i) == null
                 || history.outcome(i) != Outcome.OK
@@ -136,7 +144,7 @@ public record Judge(
                 || !WriteOnceKeys.includes(String.valueOf(history.keys().get(history.key(i))))));
     }
 
-    /** Null where no read in this mode was made. */
+    /** Returns the staleness of the mode's reads, or null if the history has none. */
     private static ModeResult.@Nullable StaleReads staleReads(History reads, String mode) {
         if (!reads.modes().contains(mode)) {
             return null;
@@ -155,7 +163,7 @@ public record Judge(
         return nanos < 0 ? 0 : Math.round(nanos / 1e4) / 100.0;
     }
 
-    /** Whatever goes wrong in a measure, the verdict stands. */
+    /** Returns the result of a measure, or null if it throws. A failed measure must not affect the verdict. */
     private static <T> @Nullable T orNull(Supplier<@Nullable T> measure) {
         try {
             return measure.get();
@@ -164,7 +172,7 @@ public record Judge(
         }
     }
 
-    /** @param details of the check, which may name the level that it chose */
+    /** @param details the details of the check, which may name the level that it chose */
     public static ModeResult.Subject subject(Workload workload, String mode, Map<String, List<String>> details) {
         List<String> reported = details.getOrDefault(CheckContext.LEVEL, List.of());
         return new ModeResult.Subject(
@@ -177,7 +185,7 @@ public record Judge(
                 workload.role(mode) == ReadMode.Role.NODE_LOCAL);
     }
 
-    /** The result of any check as that of a mode, without measures. */
+    /** Converts the result of any check to the result of a mode, without measures. */
     public static ModeResult result(
             String mode, ModeResult.Subject subject, Expectation expectation, CheckResult check, ModeResult.Size size) {
         ModeResult.Word word = switch (check.validity()) {
@@ -209,7 +217,7 @@ public record Judge(
                 List.of());
     }
 
-    /** The same mode with its figures, but without a verdict. */
+    /** Returns an unknown result for the mode, which keeps its size and figures. */
     public static ModeResult unknown(ModeResult mode, String reason) {
         CheckResult check = CheckResult.unknown(reason);
         for (Map.Entry<String, BigDecimal> figure : mode.figures().entrySet()) {
@@ -246,7 +254,10 @@ public record Judge(
                 claims);
     }
 
-    /** @param keys counts, like {@code checker}, only for a check that does not work key by key */
+    /**
+     * Returns the size of a check. {@code keys} and {@code checker} are used only if the check does not work key by
+     * key.
+     */
     public static ModeResult.Size size(CheckResult check, int keys, String checker, long nanos) {
         double millis = millis(nanos);
         Verdict verdict = check.verdict();
@@ -267,7 +278,10 @@ public record Judge(
                 String.valueOf(example.key()), example.sentence(), example.indexes(), example.roles(), example, types);
     }
 
-    /** Those of the counterexamples that are shown; without counterexamples, the first few of every name. */
+    /**
+     * Returns the anomalies to report: those of the first counterexamples or, without counterexamples, the first few of
+     * each name.
+     */
     private static List<Anomaly> shown(CheckResult check) {
         if (check.verdict() != null) {
             return check.anomalies().stream().limit(Claims.MOST_VIOLATIONS).toList();
@@ -286,7 +300,7 @@ public record Judge(
         return check.warnings().isEmpty() ? check : check.withDetail(WARNINGS, check.warnings());
     }
 
-    /** The checker's details, and the number of anomalies of each name if not all are shown. */
+    /** Returns the checker's details, and the number of anomalies of each name if not all are shown. */
     private static Map<String, List<String>> details(CheckResult check, List<Anomaly> shown) {
         if (shown.size() == check.anomalies().size()) {
             return check.details();

@@ -59,7 +59,10 @@ public final class Vacuity {
         return reason(mode, ofWrites(history, writes) == null, seen);
     }
 
-    /** The same for a guarantee that has no reads of its own. */
+    /**
+     * Returns why the history proves nothing about a guarantee that has no reads of its own, or null if a write was
+     * acknowledged.
+     */
     public static @Nullable String ofWrites(History history, Predicate<String> writes) {
         boolean acknowledged = false;
         for (int i = 0; i < history.size() && !acknowledged; i++) {

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls a workload's checker, for a run and for {@code minos check} alike. The code may come from any jar, so a crash, a
- * hang and a vacuous pass all become unknown. Safe for use by many threads.
+ * Calls a workload's checker, for a run and for {@code minos check} alike. The code may come from any jar, so a crash,
+ * a hang and a vacuous pass all become unknown. The class is thread-safe.
  */
 public final class WorkloadCheck {
     /** A checker may overrun its timeout by the timeout itself plus this, for instance to minimise a counterexample. */
@@ -36,14 +36,17 @@ public final class WorkloadCheck {
 
     private WorkloadCheck() {}
 
-    /** What a workload's checker is asked about one mode. A workload knows what it recorded, so there is no other reading. */
+    /**
+     * Returns the arguments for checking one mode. The checker's doubts are ignored, because a workload knows what it
+     * recorded.
+     */
     public static CheckContext context(Workload workload, String mode, CheckOptions options) {
-        // The workload also says by itself whether anything was observed.
+        // The workload decides for itself whether anything was observed.
         CheckOptions known = options.ignoring(Doubt.Kind.ofReading()).ignoring(Doubt.Kind.NOTHING_OBSERVED);
         return new CheckContext(mode, workload.levels().get(mode), workload.guarantee(mode), workload.keys(), known);
     }
 
-    /** The checker's result, or unknown. */
+    /** Returns the checker's result, or unknown if the checker throws, hangs or passes vacuously. */
     public static CheckResult check(WorkloadKind kind, History history, CheckContext context) {
         return check(
                 kind,
@@ -85,8 +88,8 @@ public final class WorkloadCheck {
     }
 
     /**
-     * Why a run is inconclusive although no expected mode is unknown. A mode of which nothing is expected may be vacuous
-     * or undecided, but not if the run has no other.
+     * Returns why a run is inconclusive although no mode with an expectation is unknown. A mode without an expectation
+     * may be vacuous or undecided, unless all modes of the run are.
      */
     public static List<String> untested(
             WorkloadKind kind, History history, List<ModeResult> modes, List<Window> windows) {
@@ -113,7 +116,9 @@ public final class WorkloadCheck {
         return why;
     }
 
-    /** Why a history proves nothing about a mode; null if it proves something, or the workload's code fails. */
+    /**
+     * Returns why a history proves nothing about a mode, or null if it proves something or the workload's code throws.
+     */
     public static @Nullable String vacuity(Workload workload, History history, String mode) {
         try {
             return workload.kind().vacuity(history, mode);
@@ -122,7 +127,7 @@ public final class WorkloadCheck {
         }
     }
 
-    /** The workload's remark on a run; empty if it has none. */
+    /** Returns the workload's remark on a run, or an empty string if it has none. */
     public static String remark(WorkloadKind kind, History history) {
         try {
             return Objects.requireNonNullElse(kind.remark(history), "");

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The rules on whether the testbed did what the scenario asks for. */
+/** The rules that check whether the testbed did what the scenario asks for. */
 final class FaultRules {
     private FaultRules() {}
 
@@ -32,7 +32,7 @@ final class FaultRules {
             outcomes.skipped().stream().distinct().forEach(unverified::add);
         }
         if (run.scenario().rounds() > 1) {
-            // The rule on the purpose names the steps that took effect in no round.
+            // The rule {@code purpose} already names the steps that took effect in no round.
             unverified.retainAll(outcomes.forcedStops());
         }
         if (run.scenario().breaks() && (run.traffic().windows().isEmpty() || outcomes.metNothing())) {
@@ -53,13 +53,19 @@ final class FaultRules {
                                 : Effect.UNTESTED.ofAll(cutShort));
     }
 
-    /** A power failure that spares the store's log shows nothing. */
+    /**
+     * Makes the run unknown if its disk faults may have missed the store's data. A power failure that spares the
+     * store's log shows nothing.
+     */
     static Notes outsideFiles(FinishedRun run) {
         String doubt = run.diskDoubt();
         return doubt == null ? Notes.NONE : Notes.of(Effect.UNTESTED.of(Clause.Kind.OUTSIDE_FILES.saying(doubt)));
     }
 
-    /** A store that passes has coped with the difference. {@code Verdicts} makes a failure unknown. */
+    /**
+     * Notes each simulated disk that did not act like a real one. That does not affect a pass, but {@code Verdicts}
+     * makes a failure unknown.
+     */
     static Notes diskLimits(FinishedRun run) {
         return new Notes(run.circumstances().diskLimits().stream()
                 .map(Clause.Kind.TESTBED_LIMIT::saying)
@@ -67,7 +73,10 @@ final class FaultRules {
                 .toList());
     }
 
-    /** A node that cannot start again is the store's failure, although its fault could not be healed. */
+    /**
+     * Notes the testbed's failures. A fault that stays unhealed because its node cannot start again is the store's
+     * failure instead.
+     */
     static Notes testbed(FinishedRun run) {
         if (run.isStopped()) {
             return Notes.NONE;
@@ -85,7 +94,7 @@ final class FaultRules {
                 .and(new Notes(run.observed().finals().notes().with(Effect.TESTBED_FAILED)));
     }
 
-    /** What the scenario says must arise in the run. */
+    /** Makes the run unknown if a condition, a second build or a log line that the scenario requires did not appear. */
     static Notes purpose(FinishedRun run) {
         ClusterFacts cluster = run.cluster();
         List<String> missed = new ArrayList<>(cluster.missedConditions());

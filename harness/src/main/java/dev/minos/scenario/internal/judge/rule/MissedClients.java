@@ -8,11 +8,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Notices a run whose faults affected only nodes without clients. */
+/** Detects a run whose faults affected only nodes without clients. */
 public final class MissedClients {
     private MissedClients() {}
 
-    /** Returns a sentence for the verdict, or an empty text. The final reads, from {@code endNanos} on, do not count. */
+    /**
+     * Returns a sentence for the verdict, or an empty string. The final reads, from {@code endNanos} on, do not count.
+     */
     public static String warning(List<FaultSpan> faults, List<String> nodes, History history, long endNanos) {
         Set<String> hit = new TreeSet<>();
         faults.stream().filter(FaultSpan::wasActive).forEach(fault -> hit.addAll(fault.targets(nodes)));

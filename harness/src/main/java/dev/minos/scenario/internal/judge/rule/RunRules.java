@@ -6,8 +6,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Every rule that judges a run beside the checks of its modes. {@code docs/design/verdicts.md} has the same list, and the
- * verdict's sentence follows its order.
+ * Lists every rule that judges a run beside the checks of its modes. {@code docs/design/verdicts.md} has the same list,
+ * and the verdict's sentence follows its order.
  */
 public final class RunRules {
     static final List<Rule> ALL = List.of(

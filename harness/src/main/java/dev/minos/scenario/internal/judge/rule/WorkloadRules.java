@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The rules on the workload: its modes, its own demands, and how it ended. */
+/** The rules about the workload: its modes, its own requirements, and how it ended. */
 final class WorkloadRules {
     private WorkloadRules() {}
 
@@ -49,7 +49,7 @@ final class WorkloadRules {
                         + "' could not be read back";
     }
 
-    /** The claims of the system's modes in which no client reads. */
+    /** Notes the system's claims as unchecked for each read mode that no client uses. */
     static Notes unusedModes(FinishedRun run) {
         Workload workload = run.scenario().workload();
         Note unused = Effect.CHECK_NOT_MADE.of("no client reads in this mode");
@@ -74,7 +74,7 @@ final class WorkloadRules {
                 : Notes.NONE;
     }
 
-    /** What the workload's own code says of its history. */
+    /** Notes the gaps and the remark that the workload's own code reports for its history. */
     static Notes own(FinishedRun run) {
         if (!run.hasHistory()) {
             return Notes.NONE;
@@ -94,7 +94,7 @@ final class WorkloadRules {
         return run.interrupted() && !run.isStopped() ? Notes.of(Effect.INTERRUPTED.of("")) : Notes.NONE;
     }
 
-    /** The figures of a run that was cut short are not judged. */
+    /** Checks the figures of a Maelstrom run against their limits, unless the run was cut short. */
     static Notes limits(FinishedRun run, Notes earlier) {
         WorkloadKind kind = run.scenario().workload().kind();
         String limits =

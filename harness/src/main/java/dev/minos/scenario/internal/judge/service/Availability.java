@@ -29,20 +29,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The share of time in which each mode of a run was served, as docs/design/measures.md defines it, and its latency.
- * Operations without a mode count as {@link Workload#WRITE}. Immutable.
+ * Operations without a mode count as {@link Workload#WRITE}. Instances are immutable.
  */
 public final class Availability {
     /** How long service must last after a fault to count as sustained. */
     public static final long SUSTAINED_NANOS = SustainedService.HOLD_NANOS;
 
-    /** Of no run: it has no modes. */
+    /** The availability of a run that was not measured. It has no modes. */
     public static final Availability NONE = new Availability(List.of(), List.of(), new Interval(0, 0));
 
     private final List<String> nodes;
     private final List<Period> faults;
     private final long begunNanos;
     private final long endNanos;
-    /** The faults without the time of their injection and healing. */
+    /** The fault periods without the time that injection and healing took. */
     private final List<Period> certain;
 
     private final Map<String, Map<String, Service>> byModeAndNode = new TreeMap<>();
@@ -68,7 +68,7 @@ public final class Availability {
     }
 
     /**
-     * Times summed over nodes.
+     * The served, observed and total time of a mode, each summed over nodes.
      *
      * @param observedNanos the part of {@code wholeNanos} in which the node had a client of the mode
      */
@@ -82,12 +82,15 @@ public final class Availability {
                     wholeNanos + other.wholeNanos);
         }
 
-        /** Rounded down to one decimal, so that 100 means no outage; negative if nothing was observed. */
+        /**
+         * Returns the served percentage of the observed time, or -1 if nothing was observed. It is rounded down to one
+         * decimal, so that 100 means no outage.
+         */
         public double percent() {
             return observedNanos == 0 ? -1 : Math.floor((double) servedNanos / observedNanos * 1000) / 10;
         }
 
-        /** The percentage, or why there is none. */
+        /** Returns the percentage as text, or the reason why there is none. */
         public String text(Scope scope) {
             return observedNanos > 0
                     ? (percent() + " %").replace(".0 ", " ")
@@ -96,7 +99,7 @@ public final class Availability {
     }
 
     /**
-     * What the clients of one mode got at one node. Every share is a part of this one timeline.
+     * The service that the clients of one mode got at one node. Every share is computed from it.
      *
      * @param servedIn the faults during which a request was sent and then served
      * @param silentIn the faults that count as an outage from start to end
@@ -121,7 +124,7 @@ public final class Availability {
 
         void succeeded(long completedNanos, String responder, List<Period> periods) {
             for (Period period : periods) {
-                // Only the testbed's clients can follow a redirect across a partition.
+                // A redirect across a partition counts as a failure, because only the testbed's clients can follow it.
                 if (period.time.covers(completedNanos) && period.sides.separate(node, responder)) {
                     failed();
                     return;
@@ -170,7 +173,10 @@ public final class Availability {
         return run;
     }
 
-    /** Measures a history without the files of a run. Its operations count for the node that it names, if any. */
+    /**
+     * Measures a history without the files of a run. Each operation counts for the node that it was sent to, if the
+     * history names one.
+     */
     public static Availability of(History history, IntFunction<String> mode) {
         List<String> nodes = IntStream.range(0, history.size())
                 .mapToObj(i -> String.valueOf(history.askedNode(i)))
@@ -204,7 +210,10 @@ public final class Availability {
         nodes.forEach(this::findSilence);
     }
 
-    /** Clients that wait in one mode send no request of another, so a node with any outage must show that it serves. */
+    /**
+     * Finds the fault periods that count as an outage of a mode throughout. Clients that wait in one mode send no
+     * request in another, so at a node with any outage, each mode must show that it was served.
+     */
     private void findSilence(String node) {
         List<Service> services = byModeAndNode.values().stream()
                 .flatMap(byNode -> Stream.ofNullable(byNode.get(node)))
@@ -245,7 +254,7 @@ public final class Availability {
         return sum;
     }
 
-    /** At all nodes, between two times of the run's clock. */
+    /** Returns the share of a mode at all nodes, between two times of the run's clock. */
     public Share between(String mode, long fromNanos, long toNanos) {
         return share(mode, nodes, fromNanos, toNanos);
     }
@@ -263,7 +272,10 @@ public final class Availability {
         return sum;
     }
 
-    /** Of the successful requests of all these runs, accurate to 1 %; negative if there is none. */
+    /**
+     * Returns a latency percentile of the mode's successful requests in all these runs, accurate to 1 %, or -1 if there
+     * are none.
+     */
     public static double latencyMillis(List<Availability> runs, String mode, double percentile) {
         Histogram micros = new Histogram(2);
         runs.stream()
@@ -272,7 +284,7 @@ public final class Availability {
         return micros.getTotalCount() == 0 ? -1 : micros.getValueAtPercentile(percentile) / 1e3;
     }
 
-    /** Adds the field {@code availability} of {@code verdict.json}. */
+    /** Adds the field {@code availability} to {@code verdict.json}. */
     public void write(ObjectNode verdict) {
         ObjectNode all = verdict.putObject("availability");
         for (String mode : modes()) {

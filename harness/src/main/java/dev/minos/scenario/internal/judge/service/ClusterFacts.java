@@ -5,11 +5,11 @@ import dev.minos.scenario.internal.record.timeline.FaultOutcomes;
 import java.util.List;
 
 /**
- * What the processes, logs and faults of a run showed by its end. Only the rules say what that means.
+ * The facts that the processes, logs and faults of a run showed by its end. The rules decide what they mean.
  *
- * @param lostNodes those that cannot run with their damaged files
+ * @param lostNodes the nodes that cannot run with their damaged files
  * @param missedConditions a clause for each condition of the scenario that did not arise
- * @param missingEvidence what the scenario requires of the logs, and none has
+ * @param missingEvidence the texts that the scenario requires in the logs, and that no log contains
  * @param missedRecovery whether the cluster missed its deadline after a fault, which ends the faults
  * @param hadDiskFault whether a fault acted on a simulated disk
  */
@@ -25,8 +25,8 @@ public record ClusterFacts(
         boolean hadDiskFault) {
     /**
      * @param doubtful crashes that were first seen after a signal, which may have caused them
-     * @param exited the nodes that have ended by themselves
-     * @param excused a clause for each exit, and for the lines of each node, that were not taken for crashes
+     * @param exited the nodes that have exited by themselves
+     * @param excused a clause for each exit, and for each node's log lines, that did not count as a crash
      * @param processDeaths a clause for each reason for which an Erlang process has died
      * @param areWatched false for an external cluster
      */
@@ -38,7 +38,7 @@ public record ClusterFacts(
             List<String> processDeaths,
             boolean areWatched) {}
 
-    /** Of a cluster that never served. */
+    /** Returns the facts of a cluster that never served. */
     static ClusterFacts none() {
         Crashes crashes = new Crashes(List.of(), List.of(), List.of(), List.of(), List.of(), true);
         return new ClusterFacts(

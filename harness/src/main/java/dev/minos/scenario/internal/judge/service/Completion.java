@@ -11,7 +11,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * One operation as traffic and liveness counting see it, whether it comes from a history or from a running client.
+ * One operation, reduced to what the traffic counts and the liveness check need. It comes from a history or from a
+ * running client.
  *
  * @param kind one of {@link TrafficKinds}
  * @param isServed whether it succeeded or, for a conditional write, was rejected because of the key's value
@@ -30,7 +31,7 @@ record Completion(
         int row) {
     static final long NEVER = -1;
 
-    /** The operations that were invoked before the final reads, in the order of their completions. */
+    /** Returns the operations that were invoked before the final reads, in the order of their completions. */
     static List<Completion> of(History history, WorkloadKind workload, long endNanos) {
         List<Completion> all = new ArrayList<>();
         for (int i = 0; i < history.size(); i++) {
@@ -56,7 +57,7 @@ record Completion(
         return all;
     }
 
-    /** When it is counted: an operation without a completion comes after all others. */
+    /** Returns the time at which the operation is counted. An operation without a completion comes after all others. */
     long position() {
         return completedNanos == NEVER ? Long.MAX_VALUE : completedNanos;
     }

@@ -16,8 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the moments at which a store refused every lock, and each may have been held. No write can succeed then, although
- * the store serves. It takes completions in the order of time, and belongs to one thread.
+ * Finds the moments at which a store refused every lock, while each lock may have been held. No write can succeed then,
+ * although the store serves. The class takes completions in the order of time, and belongs to one thread.
  */
 final class HeldLocks {
     private static final long RESOLUTION_NANOS = Duration.ofMillis(100).toNanos();
@@ -29,7 +29,10 @@ final class HeldLocks {
 
     private static final class Lock {
         long grantedNanos = NEVER;
-        /** An indeterminate acquire may take effect after later ones, and its client never releases the lock. */
+        /**
+         * When the latest indeterminate acquire ended. It may take effect after later ones, and its client never
+         * releases the lock.
+         */
         long indeterminateNanos = NEVER;
 
         @Nullable
@@ -41,12 +44,16 @@ final class HeldLocks {
     }
 
     /**
-     * By {@code nanos} all locks had been refused, and the oldest was taken at {@code takenNanos} at the latest.
+     * A moment, {@code nanos}, by which all locks had been refused. The oldest lock was taken at {@code takenNanos} at
+     * the latest.
      *
      * @param firstNanos the first such moment since the last acknowledged write
      */
     record Refusal(long nanos, long takenNanos, long firstNanos) {
-        /** A fault may cause an election, and a new leader renews the sessions that have not expired. */
+        /**
+         * Returns whether the oldest lock may still have been within its lease. A fault extends the lease, because it
+         * may cause an election, and a new leader renews the sessions that have not expired.
+         */
         boolean isWithin(Duration lease, List<FaultSpan> faults) {
             // Acquires that keep timing out must not excuse a store that cannot write.
             long renewed = Math.min(takenNanos, firstNanos + lease.toNanos());
@@ -95,7 +102,7 @@ final class HeldLocks {
         }
     }
 
-    /** Those since the last acknowledged write. */
+    /** Returns the refusals since the last acknowledged write. */
     List<Refusal> refusals() {
         return List.copyOf(refusals);
     }

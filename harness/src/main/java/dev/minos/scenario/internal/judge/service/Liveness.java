@@ -34,16 +34,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds stalls: times longer than a bound in which a kind of request did not succeed although the store owed service. It
- * takes completions in the order of time, from a history ({@link #of}) or from a running cluster
- * ({@link RunningTally}), and keeps only the long gaps between them. Belongs to one thread.
+ * Finds stalls: times longer than a bound in which a kind of request did not succeed although the store owed service.
+ * It takes completions in the order of time, from a history ({@link #of}) or from a running cluster
+ * ({@link RunningTally}), and keeps only the long gaps between them. It belongs to one thread.
  */
 public final class Liveness {
     private static final Duration SHORTEST_OUTAGE = Duration.ofSeconds(2);
 
     private final List<String> nodes;
     private final Rule rule;
-    /** By kind of request that is owed: when one last succeeded. */
+    /** The time of the last success, for each kind of request that is owed. */
     private final Map<String, Long> servedNanos = new TreeMap<>();
 
     private final Map<String, Silences> silences = new TreeMap<>();
@@ -69,7 +69,10 @@ public final class Liveness {
             this(kinds, bound, isAsserted, promises, false, LockLease.NONE);
         }
 
-        /** Of an external cluster whose faults it does not control, Minos cannot know whether a majority was healthy. */
+        /**
+         * Returns the rule for a scenario. Stalls of an external cluster without faults are only reported, since Minos
+         * cannot know whether a majority was healthy.
+         */
         public static Rule of(Scenario scenario, SystemUnderTest system) {
             Promises promises = StoreTraits.of(system).promises().heldTo(scenario.holdTo());
             return system.isExternal() && !scenario.breaks()
@@ -86,7 +89,7 @@ public final class Liveness {
                                     TraitNames.minTtl(StoreTraits.of(system).capabilities())));
         }
 
-        /** The stalls, with the entry of this check. */
+        /** Returns the stalls as the result of the liveness check, which says so if liveness could not be checked. */
         public Notes listed(Notes stalls) {
             String obstacle = !isAsserted
                     ? "the owner of an external cluster may take it down"
@@ -105,11 +108,14 @@ public final class Liveness {
     public interface KeyOutage {
         String key();
 
-        /** The first and the last of the failures between two moments, if they are enough to prove it; otherwise empty. */
+        /**
+         * Returns the times of the failures between two moments, whose minimum and maximum bound the outage. It is
+         * empty if they are too few to prove one.
+         */
         LongSummaryStatistics proof(long fromNanos, long toNanos);
     }
 
-    /** The stalls of a run that kept its history. */
+    /** Returns the stalls of a run that kept its history. */
     public static Notes of(Observed observed, Workload workload, Rule rule, List<KeyOutage> outages) {
         List<FaultSpan> faults = new ArrayList<>(observed.faults());
         faults.addAll(observed.attempts());
@@ -162,7 +168,7 @@ public final class Liveness {
                         0));
     }
 
-    /** When the clients began: no request of theirs is owed while a workload's set-up still runs. */
+    /** Returns when the clients began. No service is owed to them while the workload's set-up still runs. */
     private static long afterSetUp(Observed observed, Workload workload) {
         History history = observed.history();
         long begun = observed.begunNanos();
@@ -236,13 +242,13 @@ public final class Liveness {
         return new Gap(kind, fromNanos, toNanos, kind.equals(Workload.WRITE) ? locks.refusals() : List.of());
     }
 
-    /** Whether {@link #takeEnded} has gaps to look at. */
+    /** Returns whether {@link #takeEnded} has gaps to look at. */
     boolean hasEndedGaps() {
         return !gaps.isEmpty();
     }
 
     /**
-     * The stalls in the gaps that have ended since the last call.
+     * Returns the stalls in the gaps that have ended since the last call.
      *
      * @param knownFromNanos from when on {@code faults} is complete; earlier time is not judged
      */
@@ -254,14 +260,17 @@ public final class Liveness {
         return stalls;
     }
 
-    /** The stalls since the last success of each kind. */
+    /** Returns the stalls since the last success of each kind of request. */
     List<LivenessViolation> ongoing(List<FaultSpan> faults, long knownFromNanos, long nowNanos) {
         return servedNanos.entrySet().stream()
                 .flatMap(last -> stallsIn(gap(last.getKey(), last.getValue(), nowNanos), faults, knownFromNanos))
                 .toList();
     }
 
-    /** If only held locks excuse the time since the last write, the run has not shown that they ever expire. */
+    /**
+     * Makes the run unknown if only held locks excuse the time since the last write, because it has not shown that they
+     * ever expire.
+     */
     Notes undecided(List<FaultSpan> faults, long knownFromNanos, long nowNanos) {
         long from = Math.max(servedNanos.getOrDefault(Workload.WRITE, nowNanos), knownFromNanos);
         Gap gap = gap(Workload.WRITE, from, nowNanos);
@@ -294,7 +303,7 @@ public final class Liveness {
                 Clause.Kind.STALL.saying(stall.sentence() + doubt), stall.fromNanos(), stall.toNanos(), false);
     }
 
-    /** @param lease how long the refusals of a lock that was taken count as service */
+    /** @param lease how long after a lock was taken its refusals count as service */
     private List<LivenessViolation> stallsIn(Gap gap, List<FaultSpan> faults, long fromNanos, Duration lease) {
         long from = fromNanos;
         String what = gap.kind().equals(Workload.WRITE)
@@ -317,14 +326,17 @@ public final class Liveness {
                 .toList();
     }
 
-    /** The times beyond the bound in which the store owed service throughout. */
+    /** Returns the intervals longer than the bound in which the store owed service throughout. */
     private Stream<Interval> owed(List<FaultSpan> faults, long fromNanos, long toNanos) {
         List<FaultSpan> known = faults.stream().map(this::withSicknessAsPause).toList();
         return MajorityHealth.stretches(nodes, rule.promises().quorum(nodes.size()), known, fromNanos, toNanos).stream()
                 .filter(healthy -> healthy.nanos() > rule.bound().toNanos());
     }
 
-    /** Only for this rule: elsewhere a majority must serve within an election, and detecting a hung disk takes longer. */
+    /**
+     * Treats a hung log disk as a pause of its node, and so a slow disk or processor if the rule says so. Only liveness
+     * does this: elsewhere a majority must serve within an election, and detecting a hung disk takes longer.
+     */
     private FaultSpan withSicknessAsPause(FaultSpan fault) {
         FaultKind kind = fault.impact() == Impact.OTHER ? fault.kind() : null;
         boolean isOnLog =

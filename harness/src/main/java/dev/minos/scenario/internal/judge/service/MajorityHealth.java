@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Decides when a cluster owed service, as far as that follows from its faults: a majority of nodes that are up and talk to each
- * other can go on whatever became of the others. The {@code nodes} of each function are the voters.
+ * Decides from the faults when a cluster owed service: a majority of nodes that are up and connected can make progress,
+ * whatever happens to the others. The {@code nodes} of each method are the voters.
  */
 public final class MajorityHealth {
     /** The time that a process may need until it serves, while others start on a busy machine. */
@@ -81,7 +81,10 @@ public final class MajorityHealth {
         return isLost ? Window.Left.NO_MAJORITY : Window.Left.A_MAJORITY;
     }
 
-    /** Extends a fault until the nodes that it has taken away must have started. A member that joins was absent until then. */
+    /**
+     * Extends a fault until the nodes that it has taken away must have started. A member that joins counts as absent
+     * until it joins.
+     */
     private static FaultSpan asAbsence(FaultSpan fault) {
         if (fault.impact() == Impact.ADDS_MEMBER) {
             return fault.actingAs(Impact.ENDS).during(new Interval(0, fault.fromNanos()));

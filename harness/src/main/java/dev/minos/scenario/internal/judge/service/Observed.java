@@ -9,18 +9,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was seen of one run: its history, its faults, and what else was wrong. Times are in ns on the run's clock.
+ * The observations of one run: its history, its faults, and any other problems. Times are in nanoseconds on the run's
+ * clock.
  *
  * @param voters the nodes of which a majority is needed
- * @param history empty when it was only counted, in {@code tally}
- * @param attempts at faults that were given up, and other times in which no service is owed
+ * @param history empty if the operations were only counted, in {@code tally}
+ * @param attempts the faults that were attempted and given up, and other times in which no service is owed
  * @param troubles what the testbed or a workload's client could not do
  * @param isEndedByAnother whether another workload under the same faults ended the run
  * @param begunNanos when clients started; 0 if they never did
- * @param endNanos when clients were told to stop; what came later are the final reads
- * @param linkBytes what nodes have sent each other through the proxies that faults of links are made with
+ * @param endNanos when clients were told to stop; later operations are final reads
+ * @param linkBytes the bytes that the nodes sent each other through the proxies that inject link faults
  * @param machine how busy the machine was meanwhile
- * @param tally of a run without end, which keeps no history in memory; null of others
+ * @param tally the counts of an endless run, which keeps no history in memory; null for other runs
  * @param unexplained the responses that no rule of the system file explains
  */
 public record Observed(
@@ -39,10 +40,13 @@ public record Observed(
         @Nullable RunningTally tally,
         FinalResults finals,
         List<UnexplainedResponses> unexplained) {
-    /** Of {@code linkBytes}, where nobody counted, or nothing goes past what was counted. */
+    /**
+     * The value of {@code linkBytes} if the bytes were not counted, or if no traffic can bypass the links that faults
+     * cut.
+     */
     public static final long NOT_COUNTED = -1;
 
-    /** Of a run that was stopped before its cluster served. */
+    /** Returns the observations of a run that was stopped before its cluster served. */
     public static Observed nothing(
             List<String> voters, long endNanos, MachineLoad machine, @Nullable RunningTally tally) {
         return new Observed(

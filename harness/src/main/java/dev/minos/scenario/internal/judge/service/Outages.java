@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * When one node did not serve one mode. An outage begins with the last success before a failure, or when a request has
- * waited for {@link #PATIENCE_NANOS} without any success. The next success ends it.
- * Completions must be reported in their order. One thread.
+ * The times in which one node did not serve one mode. An outage begins with the last success before a failure, or when
+ * a request has waited for {@link #PATIENCE_NANOS} without any success. The next success ends it. Completions must be
+ * reported in their order. The class belongs to one thread.
  */
 final class Outages {
     static final long PATIENCE_NANOS = Duration.ofMillis(500).toNanos();

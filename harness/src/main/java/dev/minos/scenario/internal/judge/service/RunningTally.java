@@ -26,15 +26,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Feeds {@link TrafficCount} and {@link Liveness} while a run without end goes on, and bounds their memory: a fault is
- * counted until a minute after it was healed, and only the last {@value #MOST_WINDOWS} are remembered one by one. Safe
- * for use by many threads.
+ * Feeds {@link TrafficCount} and {@link Liveness} during an endless run, and bounds their memory: a fault is counted
+ * until a minute after it was healed, and only the last {@value #MOST_WINDOWS} faults are kept individually. The class
+ * is thread-safe.
  */
 public final class RunningTally {
     private static final int MOST_WINDOWS = 200;
-    /** So long a fault may be on its way before it is one. */
+    /**
+     * Gaps are not judged while the injector has been working on a fault for longer than this, since that fault is not
+     * logged yet.
+     */
     private static final Duration LONG_AT_WORK = Duration.ofSeconds(1);
-    /** How long after its end a fault is watched for what it has done. */
+    /** How long the effects of a fault are still counted after it was healed. */
     private static final long WATCH_NANOS = Duration.ofSeconds(60).toNanos();
 
     private final TrafficCount traffic;
@@ -69,24 +72,27 @@ public final class RunningTally {
         this.rule = rule;
     }
 
-    /** Clients start now; {@code machine} knows whom not to blame for being late. */
+    /** Notes that the clients start now. {@code machine} tells which delays an overloaded machine may have caused. */
     public synchronized void begin(long nanos, MachineLoad machine) {
         this.machine = machine;
         acknowledgedNanos = nanos;
         liveness.begin(nanos);
     }
 
-    /** Faults come from there; what one that takes long has taken away already is known only when it is logged. */
+    /**
+     * Sets the injector to ask for faults in progress. The nodes that a slow fault has already taken away are known
+     * only once it is logged.
+     */
     public synchronized void follow(Injector faults) {
         injector = faults;
     }
 
-    /** Somebody stops the run: a fault that is cut short by that need not have met anybody. */
+    /** Notes when the run was interrupted. A fault that the interrupt cuts short need not have met any traffic. */
     public synchronized void interrupt(long nanos) {
         interruptedNanos = Math.min(interruptedNanos, nanos);
     }
 
-    /** The next entry of the log of faults. */
+    /** Takes the next entry of the fault log. */
     public synchronized void fault(FaultLog.Entry entry) {
         FaultSpan known = spans.get(entry.id());
         if (entry.phase() == FaultLog.Phase.INSTALLED) {
@@ -105,7 +111,7 @@ public final class RunningTally {
         retire(entry.nanos());
     }
 
-    /** A client has its answer, or has given up. */
+    /** Counts an operation whose client has got a response or has given up. */
     public synchronized void completed(String kind, Reply reply, long askedNanos, long nowNanos) {
         Completion operation = new Completion(
                 kind,
@@ -133,7 +139,7 @@ public final class RunningTally {
     }
 
     private Stalls withStalls(List<LivenessViolation> more) {
-        // Without a machine, clients never started.
+        // The machine is null only if the clients never started.
         return machine == null ? stalls : stalls.and(more, rule, machine);
     }
 
@@ -164,7 +170,7 @@ public final class RunningTally {
         return List.copyOf(spans.values());
     }
 
-    /** The windows of the faults that are healed and still watched. */
+    /** Returns the windows of the faults that are healed and still watched. */
     private List<Window> recent() {
         List<FaultSpan> all = spans();
         return watched.values().stream()
@@ -178,7 +184,7 @@ public final class RunningTally {
         return window.traffic().values().stream().anyMatch(counts -> counts.invocations() == 0);
     }
 
-    /** What there is to say of the traffic; the windows are the last ones. */
+    /** Returns the traffic so far, with the windows of the latest faults only. */
     public synchronized Traffic traffic() {
         return new Traffic(
                         traffic.whole(),
@@ -186,13 +192,13 @@ public final class RunningTally {
                 .stoppedAt(interruptedNanos);
     }
 
-    /** Why the run so far says nothing about this read mode; null if it does. */
+    /** Returns why the run so far proves nothing about this read mode, or null if it proves something. */
     public synchronized @Nullable String vacuity(String mode) {
         Window.Counts writes = traffic.whole().get(Workload.WRITE);
         return Vacuity.reason(mode, writes != null && writes.oks() > 0, sawValues.contains(mode));
     }
 
-    /** Where nothing went on although it should have; the first of them. */
+    /** Returns notes on the first stalls, in which the store owed service and gave none. */
     public synchronized Notes stalls() {
         stalls = withStalls(liveness.takeEnded(spans(), knownFromNanos));
         return withStalls(liveness.ongoing(spans(), knownFromNanos, latestNanos))
@@ -200,7 +206,7 @@ public final class RunningTally {
                 .and(liveness.undecided(spans(), knownFromNanos, latestNanos));
     }
 
-    /** So far, in a few words. */
+    /** Returns a short summary of the run so far. */
     public synchronized String text() {
         List<Window> recent = recent();
         long withoutTraffic =

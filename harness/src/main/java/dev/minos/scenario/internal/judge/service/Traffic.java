@@ -11,13 +11,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients did, counted: in the whole run, and while each fault was in force. A run in which nothing was asked, or
- * nothing was answered, must not pass for a good one.
+ * The counts of the clients' operations, in the whole run and during each fault. A run without requests or without
+ * responses must not pass.
  *
- * @param whole by read mode and {@code write}, without the final reads
+ * @param whole the counts by read mode and {@code write}, without the final reads
  */
 public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
-    /** A key and a value, to one node; whatever else is sent with them. */
+    /** The fewest bytes that replicating a write can take: a key and a value, sent to one node. */
     private static final long LEAST_BYTES_OF_A_WRITE = 8;
 
     public Traffic {
@@ -25,12 +25,18 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
         windows = List.copyOf(windows);
     }
 
-    /** The same of a run that a violation ended, if one did: that may be seen before a new leader has answered anybody. */
+    /**
+     * Returns the traffic {@linkplain #stoppedAt(long) cut off} at the violation that ended the run, if one did. A
+     * violation may be seen before a new leader has responded to any client.
+     */
     public Traffic until(OnlineResult.@Nullable Stop stop) {
         return stop == null ? this : stoppedAt(stop.nanos());
     }
 
-    /** The same of a run that was ended at this moment: a fault that was cut short left no time that a store must use. */
+    /**
+     * Returns the traffic of a run that was ended at this moment. The store need not have served during a fault that
+     * was cut short.
+     */
     Traffic stoppedAt(long nanos) {
         return new Traffic(
                 whole, windows.stream().map(window -> stoppedAt(window, nanos)).toList());
@@ -53,8 +59,8 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
     }
 
     /**
-     * Why faults of links have shown nothing, or null: a write that is acknowledged must have gone to other nodes, and so must its
-     * bytes.
+     * Returns why the link faults have shown nothing, or null. An acknowledged write must have been replicated, so its
+     * bytes must have crossed the links.
      */
     public @Nullable String detour(List<FaultSpan> faults, long linkBytes) {
         Window.Counts counts = whole.get(Workload.WRITE);

@@ -17,8 +17,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Counts what clients did in a run and during each fault, and how they recovered. It takes faults and completions in the
- * order of time, from a history ({@link #of}) or from a running cluster ({@link RunningTally}). Belongs to one thread.
+ * Counts the clients' operations in a run and during each fault, and measures the recovery. It takes faults and
+ * completions in the order of time, from a history ({@link #of}) or from a running cluster ({@link RunningTally}). It
+ * belongs to one thread.
  */
 public final class TrafficCount {
     private final List<String> nodes;
@@ -41,8 +42,9 @@ public final class TrafficCount {
     }
 
     /**
-     * @param nodes of the cluster
-     * @param endNanos when clients stopped; what came later are the final reads
+     * Counts the traffic of a history.
+     *
+     * @param endNanos when the clients stopped; later operations are final reads
      */
     public static Traffic of(
             History history, List<String> nodes, List<FaultSpan> faults, Workload workload, long endNanos) {
@@ -113,7 +115,7 @@ public final class TrafficCount {
     }
 
     /**
-     * The window of a fault as it stands now.
+     * Returns the window of a fault, with the counts so far.
      *
      * @param faults all faults that may overlap it
      */
@@ -140,7 +142,7 @@ public final class TrafficCount {
         windows.remove(id);
     }
 
-    /** What has been counted for one fault. */
+    /** The counts for one fault. */
     private final class Counter {
         private final FaultSpan fault;
         private final Map<String, Window.Counts> counts = noCounts();
@@ -148,7 +150,10 @@ public final class TrafficCount {
         private long toNanos = endNanos;
         private long stallNanos;
         private long outageNanos;
-        /** When another fault took over. Until then an outage is this one's: a restarted node may do its harm late. */
+        /**
+         * When another fault took over. Until then, an outage counts for this fault, since a restarted node may do its
+         * harm late.
+         */
         private long followedNanos = Long.MAX_VALUE;
 
         Counter(FaultSpan fault) {

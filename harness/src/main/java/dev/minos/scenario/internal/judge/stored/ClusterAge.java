@@ -21,13 +21,13 @@ import java.util.List;
  * The work that a cluster had done before an episode.
  *
  * @param writes the acknowledged writes of all workloads
- * @param steps the creations and renames of files that writes alone led to, as far as can be told
+ * @param steps the creations and renames of files that writes alone caused, as far as Minos can tell
  */
 public record ClusterAge(long writes, List<String> steps) {
     public static final ClusterAge FRESH = new ClusterAge(0, List.of());
     private static final String FILE = "cluster-age.json";
 
-    /** A run without the file had a fresh cluster. */
+    /** Reads the age of a run's cluster. A run without the file had a fresh cluster. */
     public static ClusterAge read(Path run) throws IOException {
         JsonNode json = RunFiles.object(run.resolve(FILE));
         return new ClusterAge(json.path("writes").asLong(), RunFiles.texts(json.path("steps")));

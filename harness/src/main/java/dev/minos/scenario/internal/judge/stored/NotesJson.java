@@ -14,7 +14,10 @@ import java.util.List;
 
 /** Writes the notes of a run as the {@code observations} of {@code verdict.json}, and reads those of any release. */
 public final class NotesJson {
-    /** The stored form. It lists a reason twice: as a sentence under its effect, and as data in {@code reasons}. */
+    /**
+     * The stored form of the notes. It lists a reason twice: as a sentence under its effect, and as data in
+     * {@code reasons}.
+     */
     private record Observations(
             List<String> storeFailures,
             List<String> testbedFailures,
@@ -72,7 +75,10 @@ public final class NotesJson {
         return note.with(RunFiles.record(json, Note.Details.class));
     }
 
-    /** Only its sentence connects a stored reason with its effect. */
+    /**
+     * Removes the stored reason with this sentence from the list, and returns it with the effect. The file links the
+     * two only by the sentence.
+     */
     private static Note take(List<Note> reasons, String sentence, Effect effect) {
         Note reason = reasons.stream()
                 .filter(one -> one.sentence().equals(sentence))

@@ -39,11 +39,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code run.json} of any release: what was run, with what, when. A component whose field is absent or of another type
- * is zero or empty. What a check depends on is read by methods, which throw {@link IllegalArgumentException} instead.
+ * The content of any release's {@code run.json}: what was run, on which system, and when. A component whose field is
+ * absent or of another type is zero or empty. The fields that a check depends on are read by methods, which throw
+ * {@link IllegalArgumentException} instead.
  *
  * @param begunNanos when clients were started, on the run's clock
- * @param endedNanos when clients were told to stop, on the run's clock; 0 where nobody says
+ * @param endedNanos when clients were told to stop, on the run's clock; 0 if that was not recorded
  */
 public record RunInfo(
         String scenario,
@@ -64,10 +65,10 @@ public record RunInfo(
         String workload,
         List<DeclaredMode> readModes,
         JsonNode json) {
-    /** The only read modes of runs that declare none. */
+    /** The read modes of a run that declares none. */
     private static final List<String> LEGACY_MODES = List.of("consistent", "default", "stale");
 
-    /** A read mode in the words of the file, which this release may not know. */
+    /** A read mode as the file spells it. This release may not know its guarantee or role. */
     public record DeclaredMode(String name, String guarantee, String role, boolean isBounded) {}
 
     public RunInfo {
@@ -80,7 +81,7 @@ public record RunInfo(
         return of(RunFiles.object(new RunDirectory(directory).run()), name);
     }
 
-    /** Of a run that has just ended; only its name if the file cannot be read. */
+    /** Reads the file of a run that has just ended. The result has only the run's name if the file cannot be read. */
     public static RunInfo of(RunResult result) {
         try {
             return read(result.directory());
@@ -89,7 +90,7 @@ public record RunInfo(
         }
     }
 
-    /** Of a history without the files of a run. */
+    /** Returns the information for a history without the files of a run, which has only a name. */
     public static RunInfo named(String name) {
         return of(MissingNode.getInstance(), name);
     }
@@ -122,7 +123,7 @@ public record RunInfo(
                 json);
     }
 
-    /** Whether the file is one that Minos wrote. Other tools use its name too. */
+    /** Returns whether Minos wrote the file. Other tools write a {@code run.json} too. */
     boolean isOurs() {
         JsonNode expected = json.path("expectations");
         if (json.path("modes").isArray()) {
@@ -139,29 +140,29 @@ public record RunInfo(
         return byMode;
     }
 
-    /** The modes that the run checks, in its order. */
+    /** Returns the modes that the run checks, in its order. */
     List<String> modes() {
         return Stream.concat(RunFiles.texts(json.path("modes")).stream(), expectations().keySet().stream())
                 .distinct()
                 .toList();
     }
 
-    /** A file may have the number of its nodes in place of their names. */
+    /** Returns the number of nodes. A file may give that number in place of their names. */
     public int clusterSize() {
         return json.path("nodes").asInt(nodes.size());
     }
 
-    /** How often its plan was to run at most. */
+    /** Returns the greatest number of rounds that the plan was to run. */
     public int rounds() {
         return json.path("rounds").asInt(1);
     }
 
-    /** The failure that it was meant to reproduce; null if its scenario names none. */
+    /** Returns the failure that the run was meant to reproduce, or null if its scenario names none. */
     public @Nullable String symptom() {
         return json.path("symptom").textValue();
     }
 
-    /** Where Minos was started; empty in the runs of earlier releases. */
+    /** Returns the directory in which Minos was started; empty in the runs of earlier releases. */
     public String directory() {
         return json.path("directory").asText("");
     }
@@ -170,7 +171,10 @@ public record RunInfo(
         return json.path("seed").asLong();
     }
 
-    /** The load at which the clients ran, given their scenario's. A run that never came to its end has recorded none. */
+    /**
+     * Returns the load at which the clients ran, or the scenario's stated load if the run did not end and so recorded
+     * none.
+     */
     public @Nullable Load load(@Nullable Load stated) {
         int percent = json.path("loadPercent").asInt();
         return stated == null || percent < 1 || percent > 100 ? stated : new Load(percent, percent);
@@ -181,10 +185,10 @@ public record RunInfo(
     }
 
     /**
-     * The workload, for checking the history again. Its clients are placeholders that use the run's modes.
+     * Returns the workload, for checking the history again. Its clients are placeholders that use the run's modes.
      *
-     * @throws IllegalStateException with a message for the user, if the workload is not on the class path or rejects the
-     *     recorded settings
+     * @throws IllegalStateException with a message for the user, if the workload is not on the class path or rejects
+     *     the recorded settings
      */
     Workload recordedWorkload() {
         WorkloadKind kind = WorkloadKinds.load().require(workload);
@@ -215,7 +219,7 @@ public record RunInfo(
                 kind, json.path("keys").asInt(1), Duration.ofSeconds(1), groups, levels, systemModes(), bounds);
     }
 
-    /** The read modes that the run's system declared; the standard ones in runs of release 0.1.0. */
+    /** Returns the read modes that the run's system declared; the standard ones in runs of release 0.1.0. */
     public List<ReadMode> systemModes() {
         List<ReadMode> modes = new ArrayList<>();
         for (JsonNode mode : json.path("readModes")) {
@@ -234,7 +238,7 @@ public record RunInfo(
         return modes.isEmpty() ? ReadMode.STANDARD : modes;
     }
 
-    /** Where the mode's staleness bound comes from, if it has one. */
+    /** Returns where the mode's staleness bound comes from, as a phrase. */
     public String boundSource(String mode) {
         if (json.path("maxStaleness").has(mode)) {
             return "the scenario's max-staleness";
@@ -254,12 +258,14 @@ public record RunInfo(
         return system.equals("minos") && !json.path("maxStaleness").has(mode);
     }
 
-    /** What a sentence calls the mode's staleness bound. */
+    /** Returns the word for the mode's staleness bound in a sentence. */
     public String boundName(String mode) {
         return isBoundByLease(mode) ? "lease" : "bound";
     }
 
-    /** "no default read was staler than the 6 s lease (set by the scenario's leader-lease)". */
+    /**
+     * Returns a sentence such as "no default read was staler than the 6 s lease (set by the scenario's leader-lease)".
+     */
     public String boundSentence(String mode, StalenessBound bound) {
         String subject = switch (bound.status()) {
             case HOLDS -> "no";
@@ -275,7 +281,7 @@ public record RunInfo(
                 + source;
     }
 
-    /** A bound without rounding, such as "2.1 s". */
+    /** Formats a bound without rounding, such as "2.1 s". */
     public static String seconds(Duration limit) {
         return BigDecimal.valueOf(limit.toNanos(), 9).stripTrailingZeros().toPlainString() + " s";
     }
@@ -291,7 +297,9 @@ public record RunInfo(
                 .orElse(null);
     }
 
-    /** The names in the order in which the system declares its read modes; other names follow alphabetically. */
+    /**
+     * Returns the names in the order in which the system declares its read modes; other names follow alphabetically.
+     */
     public List<String> ordered(Collection<String> names) {
         return Stream.concat(
                         declared().stream().filter(names::contains),
@@ -300,7 +308,7 @@ public record RunInfo(
                 .toList();
     }
 
-    /** The modes of a verdict in the same order. */
+    /** Returns the modes of a verdict in the order of {@link #ordered}. */
     public List<ModeResult> inOrder(RunVerdict verdict) {
         List<String> order =
                 ordered(verdict.modes().stream().map(ModeResult::mode).toList());
@@ -309,7 +317,7 @@ public record RunInfo(
                 .toList();
     }
 
-    /** The position of a mode among the declared ones, strongest first; after them if it is not declared. */
+    /** Returns the position of a mode among the declared ones, strongest first. An undeclared mode comes last. */
     public int rank(String mode) {
         return declared().contains(mode) ? declared().indexOf(mode) : Integer.MAX_VALUE;
     }

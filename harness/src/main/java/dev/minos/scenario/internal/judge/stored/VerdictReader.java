@@ -97,7 +97,10 @@ record VerdictReader(Set<String> nodeLocal) {
                 lostKeys(json));
     }
 
-    /** Releases before 0.3.0 wrote no {@code operations}, but a mode of registers counts only those of the history. */
+    /**
+     * Returns a lower bound for the number of operations, which releases before 0.3.0 did not write. A mode of
+     * registers counts only operations of the history.
+     */
     private static long leastOperations(List<ModeResult> modes) {
         return modes.stream()
                 .filter(mode -> mode.staleness() != null)
@@ -106,7 +109,7 @@ record VerdictReader(Set<String> nodeLocal) {
                 .orElse(0);
     }
 
-    /** Release 0.1.0 wrote no {@code cause}. */
+    /** Infers the cause for a file of release 0.1.0, which wrote no {@code cause}. */
     private static Cause impliedCause(JsonNode json, Conclusion conclusion, List<ModeResult> modes) {
         return switch (conclusion) {
             case EXPECTED -> Cause.NONE;
@@ -203,8 +206,8 @@ record VerdictReader(Set<String> nodeLocal) {
     }
 
     /**
-     * The online verdicts count again only if they failed the run. Those of an endless run leave out its last operations,
-     * so a violation that a later check finds there contradicts nothing.
+     * Reads the online result, and keeps its verdicts only if they failed the run. Those of an endless run leave out
+     * its last operations, so a violation that a later check finds there contradicts nothing.
      */
     private static OnlineResult online(JsonNode json, Cause cause) {
         Map<String, OnlineVerdict> modes = new HashMap<>();

@@ -28,7 +28,7 @@ public record ModeStatus(String label, Kind kind) {
             this.note = note;
         }
 
-        /** Empty if the label says it all. */
+        /** Returns the words that follow the label; empty if the label suffices. */
         public String note() {
             return note;
         }
@@ -44,12 +44,12 @@ public record ModeStatus(String label, Kind kind) {
             return mode.checked() > 0 && mode.checked() == mode.acknowledged() ? HOLDS : UNKNOWN;
         }
 
-        /** What the violation of this mode is. No expectation allows that of a claim. */
+        /** Classifies the violation of this mode. The violation of a claim is unexpected under every expectation. */
         public static Kind ofViolation(ModeResult mode) {
             return mode.violatesClaim() ? UNEXPECTED : ofViolation(mode.expectation());
         }
 
-        /** What a violation is under this expectation. */
+        /** Classifies a violation under this expectation. */
         public static Kind ofViolation(Expectation expectation) {
             return switch (expectation) {
                 case LINEARIZABLE, KEPT -> UNEXPECTED;
@@ -70,7 +70,7 @@ public record ModeStatus(String label, Kind kind) {
             case VIOLATED -> {
                 Kind kind = Kind.ofViolation(mode);
                 if (hasLostWrites) {
-                    // The expectation `any` does not allow lost writes: they fail a run that is not there to show them.
+                    // The expectation `any` does not allow lost writes: they fail a run that is not meant to show them.
                     Kind ofLoss = run == Conclusion.VIOLATED ? Kind.UNEXPECTED : Kind.EXPECTED;
                     yield new ModeStatus("lost writes", kind == Kind.ALLOWED ? ofLoss : kind);
                 }
@@ -88,7 +88,7 @@ public record ModeStatus(String label, Kind kind) {
         };
     }
 
-    /** The label, and for a violation its relation to the expectation: {@code stale reads (allowed)}. */
+    /** Returns the label, and for a violation its relation to the expectation: {@code stale reads (allowed)}. */
     public String text() {
         return kind == Kind.UNEXPECTED || kind.isTolerated() ? label + " (" + kind.note + ")" : label;
     }

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The verdict of a run or of a history, with what it was derived from. {@link Verdicts#of} makes it. */
+/** The verdict of a run or of a history, with what it was derived from. {@link Verdicts#of} creates it. */
 public record RunVerdict(
         Conclusion conclusion, Cause cause, String sentence, List<ModeResult> modes, RunRecord recorded) {
     public RunVerdict {
@@ -46,18 +46,20 @@ public record RunVerdict(
         return ModeStatus.of(mode, lostWrites() > 0, conclusion);
     }
 
-    /** The warnings of the modes' checks, a sentence each. */
+    /** Returns the warnings of the modes' checks, a sentence each. */
     public List<String> warnings() {
         return Verdicts.warnings(modes);
     }
 
-    /** Every check: those of each mode, and then those of the run. Releases before 0.5.0 recorded none of the latter. */
+    /**
+     * Returns the checks of each mode, and then those of the run. Releases before 0.5.0 recorded no checks of the run.
+     */
     public List<Check> checks() {
         return Stream.concat(modes.stream().flatMap(mode -> Checks.of(mode).stream()), notes().checks().stream())
                 .toList();
     }
 
-    /** Returns the anomaly that the sentence describes, if it begins with one. */
+    /** Returns the anomaly that the verdict's sentence describes, if it begins with one. */
     public Optional<Anomaly> quotedAnomaly() {
         return conclusion == Conclusion.FAILED
                 ? Optional.empty()
@@ -69,12 +71,12 @@ public record RunVerdict(
         return notes().has(kind);
     }
 
-    /** Whether the run is inconclusive, but might have been decided on an idle machine. */
+    /** Returns whether the run is inconclusive, but might have been decided on an idle machine. */
     public boolean isUnknownFromOverload() {
         return cause == Cause.INCONCLUSIVE && has(Clause.Kind.OVERLOADED);
     }
 
-    /** Whether the store failed the run. An expected violation that is missing is not the store's failure. */
+    /** Returns whether the store failed the run. An expected violation that is missing is not the store's failure. */
     public boolean isStoreFailure() {
         return conclusion == Conclusion.VIOLATED && cause != Cause.VIOLATION_NOT_SHOWN;
     }
@@ -108,7 +110,7 @@ public record RunVerdict(
         }
     }
 
-    /** The conclusion in words. */
+    /** Returns the conclusion in words. */
     public String outcome() {
         return cause == Cause.VIOLATION_NOT_SHOWN ? "expected violation not found" : outcome(conclusion);
     }

@@ -30,9 +30,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The rules of docs/design/verdicts.md: from the results of the modes and what else a run recorded to its verdict. */
+/**
+ * Derives a run's verdict from the results of its modes and its other records, by the rules of docs/design/verdicts.md.
+ */
 public final class Verdicts {
-    /** An added delay from which on the nodes, too, are likely to have a backlog. */
+    /** The added delivery delay at which the nodes, too, are likely to have a backlog. */
     private static final int LATE_MILLIS = 20;
 
     private final List<ModeResult> modes;
@@ -63,7 +65,7 @@ public final class Verdicts {
         return verdict.saying(verdict.conclusion(), verdict.cause(), sentence);
     }
 
-    /** A run that may have met a limit of Minos convicts no store. */
+    /** Turns a failure of the store into unknown if a limit of Minos may have caused it. */
     private static RunVerdict withinLimits(RunVerdict other) {
         return other.isStoreFailure() && other.has(Clause.Kind.TESTBED_LIMIT)
                 ? other.saying(
@@ -73,7 +75,10 @@ public final class Verdicts {
                 : other;
     }
 
-    /** Why the elements that a set lacks may still have been on their way, through no fault of the program; or null. */
+    /**
+     * Returns why the elements that a set lacks may still have been in transit, through no fault of the program, or
+     * null.
+     */
     public static @Nullable String lateDelivery(ModeResult mode, RunRecord recorded) {
         Map<String, Number> figures = recorded.conditions().figures();
         // After a fault, a program that does not retry explains a loss better than a few late messages do.
@@ -90,7 +95,7 @@ public final class Verdicts {
                 : null;
     }
 
-    /** The warnings of the modes' checks, a sentence each. */
+    /** Returns the warnings of the modes' checks, a sentence each. */
     static List<String> warnings(List<ModeResult> modes) {
         return modes.stream()
                 .flatMap(mode -> Stream.concat(
@@ -101,7 +106,7 @@ public final class Verdicts {
                 .toList();
     }
 
-    /** Why the mode's staleness bound has this status; empty if it has another. */
+    /** Returns a sentence on why the mode's staleness bound has this status, or nothing if it has another. */
     private static Stream<String> undecidedBound(ModeResult mode, StalenessBound.Status status) {
         return Stream.ofNullable(mode.bound())
                 .filter(bound -> bound.status() == status)
@@ -155,14 +160,17 @@ public final class Verdicts {
                 .toList();
     }
 
-    /** Returns the mode whose anomaly begins the sentence. Unavailability follows from any other failure, so it leads only alone. */
+    /**
+     * Returns the mode whose anomaly begins the verdict's sentence. Unavailability follows from any other failure, so
+     * it comes first only if it is the only one.
+     */
     static Optional<ModeResult> leading(List<ModeResult> modes, Notes seen) {
         return broken(modes).stream()
                 .findFirst()
                 .filter(first -> !seen.has(Effect.STORE_FAILED) || !isAvailability(first));
     }
 
-    /** Names each kind of failure, the cause first. */
+    /** Returns a verdict whose sentence names each kind of failure, beginning with the cause. */
     private RunVerdict everyFailure(List<ModeResult> broken, Notes seen) {
         boolean isAnomaly = leading(modes, seen).isPresent();
         String others = broken.stream()
@@ -185,7 +193,10 @@ public final class Verdicts {
         return mode.mode().equals(MaelstromTasks.AVAILABILITY);
     }
 
-    /** The guarantees that hold although another check is undecided; none if the run itself tested too little. */
+    /**
+     * Returns clauses for the guarantees that hold although another check is undecided; none if the run itself tested
+     * too little.
+     */
     private String decided() {
         return modes.stream()
                 .filter(mode -> mode.verdict() == ModeResult.Word.KEPT && mode.met())
@@ -195,7 +206,10 @@ public final class Verdicts {
                 .collect(Collectors.joining());
     }
 
-    /** Lost writes come first, and fail the run unless it is there to show a violation by reads that are not node-local. */
+    /**
+     * Adds lost writes to the start of a verdict. They fail the run, unless it expects a violation in a mode that is
+     * not node-local.
+     */
     private RunVerdict withLostWrites(RunVerdict other) {
         LostWrites lost = recorded.lostWrites();
         if (lost.isEmpty()) {
@@ -215,7 +229,10 @@ public final class Verdicts {
                 other.conclusion() == Conclusion.EXPECTED ? lost.sentence() : both);
     }
 
-    /** A write mode's loss fails the run if the mode promises durability, whatever the scenario expects of its reads. */
+    /**
+     * Adds the write modes to a verdict. A loss in a mode that promises durability fails the run, whatever the scenario
+     * expects of its reads.
+     */
     private RunVerdict withWriteModes(RunVerdict other) {
         List<WriteModeResult> all = recorded.lostWrites().modes();
         if (all.isEmpty()) {
@@ -239,8 +256,8 @@ public final class Verdicts {
     }
 
     /**
-     * The title for a mode that is not linearizable. A run that stops at its first violation has no final reads to prove a
-     * loss, so keys that read as absent in a run with a restart are called missing.
+     * Returns the title for a mode that is not linearizable. A run that stops at its first violation has no final reads
+     * to prove a loss, so keys that read as absent in a run with a restart are called missing.
      */
     public static String title(ModeResult mode, String reads, RunRecord recorded) {
         boolean isMissing = mode.anomalies().stream().anyMatch(one -> one.name().equals("missed-write"))
@@ -271,7 +288,7 @@ public final class Verdicts {
         return "guarantee violated" + what + ". Anomaly " + first.name() + ": " + first.description();
     }
 
-    /** The modes on which the check during the run and the check of its history disagree. */
+    /** Returns a sentence for each mode on which the online check and the final check disagree. */
     private List<String> contradictions() {
         List<String> sentences = new ArrayList<>();
         for (ModeResult mode : modes) {
@@ -290,7 +307,10 @@ public final class Verdicts {
                 || (online == Decision.LINEARIZABLE && offline == ModeResult.Word.VIOLATED);
     }
 
-    /** Why a run without a violation proves nothing. A mode under {@code any} may be undecided, but not every mode. */
+    /**
+     * Returns why a run without a violation proves nothing. A mode under {@code any} may be undecided, unless all modes
+     * are.
+     */
     private List<String> gaps() {
         List<String> gaps = new ArrayList<>(recorded.notes().sentences(Effect.UNTESTED));
         boolean isOnlyReason =

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The behaviour of a healthy cluster.
  *
- * @param services by the {@linkplain ServiceTally#nameOf name} of a request
+ * @param services which nodes serve each request, by the {@linkplain ServiceTally#nameOf name} of a request
  * @param capacity null if it was not measured
  */
 public record Baseline(
@@ -24,7 +24,7 @@ public record Baseline(
         services = Collections.unmodifiableMap(new TreeMap<>(services));
     }
 
-    /** Whether one node took the writes, and the others refused them. */
+    /** Returns whether one node took the writes, and the others refused them. */
     public boolean hasOneWriter() {
         Service writes = services.getOrDefault(Workload.WRITE, Service.UNSEEN);
         return writes.servers().size() == 1 && !writes.refusals().isEmpty();

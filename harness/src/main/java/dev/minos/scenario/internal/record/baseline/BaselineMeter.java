@@ -24,19 +24,22 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the {@link Baseline} of a cluster that has just started. Its requests are in no history, and their keys are of no
- * workload. Belongs to one thread, and sends concurrent requests on threads of its own.
+ * Measures the {@link Baseline} of a cluster that has just started. Its requests are in no history, and no workload
+ * uses their keys. It belongs to one thread, and sends concurrent requests on threads of its own.
  */
 public final class BaselineMeter implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** A store that reports no leader counts as started before its first election. */
+    /**
+     * How long to wait for the first write in a store that reports no leader, which counts as started before its first
+     * election.
+     */
     private static final Duration FIRST_ELECTION = Duration.ofSeconds(30);
 
-    /** A follower may refuse for a moment because it has not heard of the leader yet. */
+    /** How long refusals are retried. A follower may refuse for a moment because it has not heard of the leader yet. */
     private static final Duration SETTLING = Duration.ofMillis(500);
 
-    /** A refusal may quote its key, which is told from other words by its digits. */
+    /** The key that is read. A refusal may quote its key, and the digits distinguish the key from other words. */
     private static final String ABSENT_KEY = "baseline-404";
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -46,7 +49,10 @@ public final class BaselineMeter implements AutoCloseable {
 
     private static final double LEAST_GAIN = 1.5;
 
-    /** The fastest attempt counts, since a first one also opens connections and may meet a busy machine. */
+    /**
+     * The number of attempts at each rate. The fastest counts, since the first also opens connections and may meet a
+     * busy machine.
+     */
     private static final int ATTEMPTS = 4;
 
     private static final Duration TIME_FOR_ATTEMPTS = Duration.ofMillis(250);
@@ -90,7 +96,10 @@ public final class BaselineMeter implements AutoCloseable {
         return new Baseline(tally.services(), capacity);
     }
 
-    /** The refusals before the first election say nothing of a healthy cluster, so they are not counted. */
+    /**
+     * Returns a node that has acknowledged a write, or null if none does in time. Refusals before the first election
+     * say nothing about a healthy cluster, so they are not counted.
+     */
     private @Nullable String awaitWrite() {
         long sinceNanos = System.nanoTime();
         Duration patience = system.capabilities().contains(Capability.LEADER) ? SETTLING : FIRST_ELECTION;
@@ -117,7 +126,7 @@ public final class BaselineMeter implements AutoCloseable {
         return alone == 0 ? null : new Capacity(Duration.ofNanos((long) (1e9 / alone)), best);
     }
 
-    /** Returns the acknowledged writes a second when so many arrive together. */
+    /** Returns the acknowledged writes per second when {@code size} writes arrive together. */
     private double rateOf(String node, int size) {
         long sinceNanos = System.nanoTime();
         double best = 0;
@@ -155,7 +164,7 @@ public final class BaselineMeter implements AutoCloseable {
             reply = clients.computeIfAbsent(connection, first -> system.client(first.node(), TIMEOUT))
                     .execute(request);
         } catch (RuntimeException e) {
-            // A client of the user's may know only the requests of its own workload, whose failures the run reports.
+            // A user's client may know only the requests of its own workload, whose failures the run reports.
             return Reply.unsupported(request);
         }
         if (request.changes() && reply.outcome() == Outcome.OK) {

@@ -8,32 +8,41 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The clients of a scenario, fitted to the load that a store bears.
+ * The clients of a scenario, fitted to the load that a store can sustain.
  *
- * <p>A client waits for each response, so the queue at a store is no longer than its clients are many, until they time out.
- * From then on the store also works for clients that have left, and soon serves none in time. A store therefore bears a
- * scenario if it serves one request of every client well within the timeout.
+ * <p>A client waits for each response, so the queue at a store has at most one request per client, until the clients
+ * time out. From then on the store also works for clients that have left, and soon serves none in time. A store
+ * therefore sustains a scenario if it serves one request of every client well within the timeout.
  *
  * @param change a sentence on how the load was lowered; empty if it was not
- * @param advice a sentence on the load that the store would bear instead; empty if it bears this one
+ * @param advice a sentence on the load that the store would sustain instead; empty if it sustains this one
  */
 public record LoadFit(Workload workload, String change, String advice) {
-    /** A timeout is so many times the longest wait at a healthy store. The rest is for forwarding and for a busy machine. */
+    /**
+     * The ratio of the timeout to the longest wait at a healthy store. The margin is for forwarding and for a busy
+     * machine.
+     */
     private static final int SLACK = 3;
 
-    /** Longer timeouts would keep clients waiting through whole faults, so clients are removed instead. */
+    /**
+     * The timeout beyond which clients are removed instead, since a longer one would keep them waiting through whole
+     * faults.
+     */
     private static final double PATIENT_SECONDS = 1;
 
-    /** The rates leave the rest of the capacity for status requests, and for the backlog of a fault. */
+    /**
+     * The share of the capacity that the clients may use. The rest is for status requests, and for the backlog of a
+     * fault.
+     */
     private static final double UTILIZATION = 0.7;
 
     private static final int TIMEOUT_STEP_MILLIS = 50;
 
     /**
-     * Lowers the clients and their rates, and raises their timeout. Closed loops without faults are meant to saturate the
-     * store, so they only get the time for that.
+     * Lowers the number of clients and their rates, and raises their timeout. Closed loops without faults are meant to
+     * saturate the store, so only their timeout is raised.
      *
-     * @param workloads how many share the store
+     * @param workloads how many workloads share the store
      */
     public static LoadFit of(Scenario scenario, Baseline baseline, int workloads) {
         Capacity capacity = baseline.capacity();
@@ -56,7 +65,7 @@ public record LoadFit(Workload workload, String change, String advice) {
                 "");
     }
 
-    /** Leaves the scenario as its author wrote it, and only says if the store does not bear it. */
+    /** Leaves the scenario as its author wrote it, and only gives advice if the store cannot sustain its load. */
     public static LoadFit unchanged(Scenario scenario, Baseline baseline, int workloads) {
         Capacity capacity = baseline.capacity();
         Workload fitted = of(scenario, baseline, workloads).workload;
@@ -69,7 +78,7 @@ public record LoadFit(Workload workload, String change, String advice) {
                                 + text(fitted) + ".");
     }
 
-    /** Each group keeps a client at every node, which the check of liveness needs. */
+    /** Reduces the number of clients. Each group keeps a client at every node, which the liveness check needs. */
     private static Workload fewer(Workload workload, double clients, int nodes) {
         double share = Math.min(1, clients / workload.clients());
         return workload.withGroups(workload.groups().stream()
@@ -80,7 +89,10 @@ public record LoadFit(Workload workload, String change, String advice) {
                 .toList());
     }
 
-    /** All clients have the same limit, so that no kind of request becomes too rare for a verdict. */
+    /**
+     * Limits the clients' rates. All clients get the same limit, so that no kind of request becomes too rare for a
+     * verdict.
+     */
     private static Workload slowed(Workload workload, double perSecond) {
         double most = Math.ceil(10 * UTILIZATION * perSecond / workload.clients()) / 10;
         return workload.withGroups(workload.groups().stream()

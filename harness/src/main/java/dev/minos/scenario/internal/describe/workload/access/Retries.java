@@ -67,8 +67,9 @@ public final class Retries {
     }
 
     /**
-     * The same, but recorded if the workload checks the mode, so that a retry cannot hide a stale read. That takes a second
-     * process, because the client's own operation is still open.
+     * Reads at one node after another, and records each attempt if the workload checks the mode, so that a retry cannot
+     * hide a stale read. The attempts are recorded as a second process, because the client's own operation is still
+     * open.
      */
     public Reply read(Request.Read request, Function<Reply, @Nullable Object> result) {
         if (!run.workload().readModes().contains(request.mode())) {

@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The accounts of each mode. One transaction reads them all, so they are one key of this state. */
+/**
+ * The accounts that the bank workload has stored. One transaction reads all accounts of a mode, so they count as one
+ * key of this state.
+ */
 final class BankState implements WorkloadState {
     private final Workload workload;
     private final int balance;
@@ -86,7 +89,7 @@ final class BankState implements WorkloadState {
                         .toList();
     }
 
-    /** One that is absent, or whose balance its transfers do not explain. */
+    /** Returns an account that is absent or whose balance its transfers do not explain, or null if there is none. */
     private @Nullable String wrongAccount(String key, @Nullable Object value) {
         return accounts(key).stream()
                 .filter(account -> held(value, account) == null
@@ -139,7 +142,7 @@ final class BankState implements WorkloadState {
                 .orElse(null);
     }
 
-    /** A deposit, which no balance is too low for. */
+    /** Returns a deposit to each account of the transfer, because a deposit cannot fail for a low balance. */
     @Override
     public List<Request> writeAgain(WorkloadRun run, Operation write, long number) {
         return changes(write)

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Random transactions whose history is checked against an isolation level. */
+/** The workloads of random transactions whose history is checked against an isolation level. */
 public final class IsolationWorkload {
     private static final String MAX_STEPS = "max-steps";
     private static final String WRITES_PER_KEY = "writes-per-key";
@@ -88,14 +88,17 @@ public final class IsolationWorkload {
         return result.withDetail(ModeResult.ALLOWED_ANOMALIES, stricter.anomalyTypes());
     }
 
-    /** The scenario's level, or else the system's claim, or else the strongest. */
+    /** Returns the scenario's level, or else the level that the system claims, or else the strongest. */
     private static IsolationLevel level(CheckContext context) {
         String named =
                 context.level() != null ? context.level() : context.claimed().text();
         return LEVELS.contains(named) ? IsolationLevel.named(named) : IsolationLevel.STRICT_SERIALIZABLE;
     }
 
-    /** A transaction that reads back its own write says nothing about the store. */
+    /**
+     * Returns why the history proves nothing, or null. A transaction that reads back its own write says nothing about
+     * the store.
+     */
     private static @Nullable String vacuity(History history, String mode) {
         boolean committed = false;
         boolean seen = false;
