@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the store that a user names, and the place of its nodes. A mistake in a file is a {@link FileMistakeException}. */
+/**
+ * Finds the store that a user names, and the place of its nodes. A mistake in a file is a
+ * {@link dev.minos.yaml.FileMistakeException}.
+ */
 public final class Places {
     /** The name of Minos' own nodes. */
     public static final String MINOS = "minos";

@@ -16,7 +16,7 @@ import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.util.TreeMap;
 
-/** Writes {@code run.json}, which {@link RunInfo} reads. */
+/** Writes {@code run.json}, which {@code RunInfo} reads. */
 final class RunDescription {
     private RunDescription() {}
 

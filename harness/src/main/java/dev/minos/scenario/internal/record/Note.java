@@ -21,7 +21,7 @@ public record Note(Effect effect, Clause clause, String check, String mode, Stri
     /** What a note means for the verdict. */
     public enum Effect {
         STORE_FAILED,
-        /** The store missed a deadline. {@link FinalResults} decides whether that is its failure. */
+        /** The store missed a deadline. {@code FinalResults} decides whether that is its failure. */
         LATE,
         TESTBED_FAILED,
         /** The run cannot pass. */

@@ -27,7 +27,7 @@ public record ModeFigures(Tally all, Map<Scope, Share> availability, long reads,
         ageNanos = ageNanos.stream().sorted().toList();
     }
 
-    /** By the name of the mode, or {@link OperationGroups#WRITE}. */
+    /** Returns the figures by the name of the mode, or {@code write} for the writes. */
     static Map<String, ModeFigures> of(Traffic traffic, List<ReadStaleness> staleness, Availability availability) {
         Map<String, ModeFigures> figures = new LinkedHashMap<>();
         for (int kind = 0; kind < traffic.kinds().size(); kind++) {

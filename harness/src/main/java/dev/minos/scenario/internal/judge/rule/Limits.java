@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the {@link Figures} of a Maelstrom run must stay under.
+ * What the {@code Figures} of a Maelstrom run must stay under.
  *
  * @param bounds by name; latencies are in milliseconds
  */
