@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param holdTo the promises that the store must keep even if it does not make them, as {@code --hold-to} names them
  * @param rounds how often the plan runs at most; the time of the faults is that of one round
  * @param symptom the failure that the scenario is meant to reproduce, as the key of a finding; null if there is none
+ * @param beside further workloads that run at the same time on other keys, only as load
  */
 public record Scenario(
         String name,
@@ -62,7 +63,8 @@ public record Scenario(
         @Nullable Load load,
         Set<String> holdTo,
         int rounds,
-        @Nullable String symptom) {
+        @Nullable String symptom,
+        List<Workload> beside) {
     /** The shortest time for which {@link #following(String, Plan)} lets a run continue after its last fault. */
     public static final Duration SHORTEST_END = Duration.ofSeconds(1);
 
@@ -80,6 +82,7 @@ public record Scenario(
         schedule = List.copyOf(schedule);
         evidence = List.copyOf(evidence);
         reach = List.copyOf(reach);
+        beside = List.copyOf(beside);
         holdTo = Collections.unmodifiableSet(new TreeSet<>(holdTo));
         stopAt = Collections.unmodifiableSet(new TreeSet<>(stopAt));
         expectations = Collections.unmodifiableMap(new LinkedHashMap<>(expectations));

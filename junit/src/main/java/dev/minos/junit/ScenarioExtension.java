@@ -101,7 +101,7 @@ final class ScenarioExtension implements BeforeTestExecutionCallback, ParameterR
             result.modes().stream()
                     .filter(mode -> !mode.met() && !mode.anomalies().isEmpty())
                     .forEach(mode -> lines.addAll(ViolationText.below(result, mode)));
-            lines.addAll(ViolationText.ofNodes(result.directory()));
+            lines.addAll(ViolationText.ofCluster(result.directory()));
             lines.add(where(result, seed));
             throw new AssertionFailedError(String.join(System.lineSeparator(), lines));
         }

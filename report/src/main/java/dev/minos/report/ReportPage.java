@@ -17,7 +17,10 @@ import dev.minos.report.internal.section.ModeFigures;
 import dev.minos.report.internal.section.NodesSection;
 import dev.minos.report.internal.section.RunOverview;
 import dev.minos.report.internal.section.RunSection;
+import dev.minos.report.internal.section.StorySection;
 import dev.minos.report.internal.timeline.TimelineSection;
+import dev.minos.scenario.internal.explain.Story;
+import dev.minos.scenario.internal.judge.failure.FailureKind;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.judge.stored.RunInfo;
 import dev.minos.scenario.internal.record.RunFiles;
@@ -29,7 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -76,26 +79,25 @@ public final class ReportPage {
         return write(runOrSuiteDirectory, Run.Source.RECHECK);
     }
 
-    /** The most telling anomaly of each mode that made this run fail, and its nodes, for the page of a search. Not API. */
-    public static List<Markup> counterexamples(Path runDirectory) throws IOException {
+    /** Returns the story of the failure with this key, the first anomaly of each failed mode, and the nodes, for a search's page. Not API. */
+    public static List<Markup> counterexamples(Path runDirectory, String key) throws IOException {
         Run run = Run.read(runDirectory.toRealPath(), Run.Source.STORED);
-        Stream<Markup> figures = run.verdicts().stream()
+        RecordedRun recorded = Objects.requireNonNull(run.recorded());
+        List<Story> stories = new ArrayList<>();
+        for (FailureKind kind : FailureKind.shownBy(recorded)) {
+            if (stories.isEmpty() && FailureKind.recurs(key, List.of(kind))) {
+                stories.add(Story.of(recorded, kind));
+            }
+        }
+        List<Markup> parts = new ArrayList<>(List.of(StorySection.of(recorded, stories)));
+        run.verdicts().stream()
                 .filter(mode -> !Violation.of(mode).isEmpty())
                 .filter(mode -> !WhySection.status(run, mode).isTolerated())
-                .map(new WhySection(run)::mostTelling);
-        return Stream.concat(figures, Stream.of(NodesSection.of(run)))
-                .filter(part -> !part.html().isEmpty())
-                .toList();
-    }
-
-    /** What the page says about the cause of the first counterexample that made this run fail, if anything. */
-    public static Optional<String> cause(Path runDirectory) throws IOException {
-        Run run = Run.read(runDirectory, Run.Source.STORED);
-        return run.verdicts().stream()
-                .filter(mode -> !mode.met())
-                .map(new WhySection(run)::cause)
-                .flatMap(Optional::stream)
-                .findFirst();
+                .map(new WhySection(run)::mostTelling)
+                .forEach(parts::add);
+        parts.add(NodesSection.of(run));
+        parts.removeIf(part -> part.html().isEmpty());
+        return parts;
     }
 
     /** The page that {@link #write} would write. */

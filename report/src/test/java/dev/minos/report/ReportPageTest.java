@@ -8,12 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.report.internal.html.Markup;
+import dev.minos.scenario.internal.explain.Story;
 import dev.minos.scenario.internal.explain.ViolationText;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,13 +52,18 @@ class ReportPageTest {
     }
 
     @Test
-    void theTerminalGetsThePagesSentenceAboutTheCause() throws IOException {
+    void thePageTellsTheStoryOfTheTerminal() throws IOException {
         Path run = Fixtures.forbidden(directory.resolve("failed"));
-        String cause = ReportPage.cause(run).orElseThrow().replaceFirst("^#\\d+: ", "");
-        assertTrue(cause.startsWith("The read was served by"), cause);
-        assertTrue(Files.readString(ReportPage.write(run)).contains(cause), cause);
-        assertTrue(ReportPage.cause(Fixtures.violated(directory.resolve("expected")))
-                .isEmpty());
+        String page = Files.readString(ReportPage.write(run));
+
+        List<Story.Line> lines = Story.of(new RecordedRun(run)).get(0).lines();
+        assertTrue(lines.size() > 2, lines::toString);
+        for (Story.Line line : lines) {
+            assertTrue(
+                    page.contains(Markup.of("<time>{}</time> <bdi>{}</bdi>", line.time(), line.text())
+                            .html()),
+                    line::toString);
+        }
     }
 
     @Test
@@ -86,18 +94,18 @@ class ReportPageTest {
         Path status = run.resolve("status.jsonl");
         Files.writeString(status, Files.readString(status).replaceAll("(\"role\": ?)\"\\w+\"", "$1\"unknown\""));
         String page = page(run);
-        assertTrue(page.contains("The read was served by n3"));
-        assertFalse(page.contains("n3 still believed") || page.contains("n3 was a "));
+        assertTrue(page.contains("n3 returns &quot;v41&quot; to #"));
+        assertFalse(page.contains("n3 is the leader") || page.contains("n3 is a "));
     }
 
     @Test
-    void aViolationIsToldWithTheFaultThatCausedIt() throws IOException {
+    void aViolationIsToldWithTheFaultsAndTheLeadersOfItsTime() throws IOException {
         String page = page(Fixtures.violated(directory));
         assertTrue(page.contains("although &quot;v42&quot; had been written 1.8 s before it began."));
-        assertTrue(page.contains(
-                "The read was served by n3, which “isolate n3” had cut off from the majority 3.5 s earlier."));
-        assertTrue(page.contains(
-                "n3 still believed it was the leader of term 3, while n1 had been the leader of term 4 for 2.3 s."));
+        assertTrue(page.contains("<time>12.00 s</time> <bdi>isolate n3</bdi>"));
+        assertTrue(page.contains("<time>13.20 s</time> <bdi>n1 leads in term 4</bdi>"));
+        assertTrue(page.contains("after 1.0 ms; n3 is the leader in term 3 and reaches no majority</bdi>"));
+        assertTrue(page.contains("<span>+12 ms</span> <b>n3</b>"), "the line of the read opens the log");
         assertEquals(
                 4, Pattern.compile("<g class=\"op ").matcher(page).results().count());
         assertTrue(page.contains("v42-lost&quot;, indeterminate"));
@@ -134,7 +142,7 @@ class ReportPageTest {
         Path status = run.resolve("status.jsonl");
         Files.writeString(status, Files.readString(status).replaceAll("\"term\":\\d+", "\"term\":0"));
         String page = page(run);
-        assertTrue(page.contains("n3 still believed it was the leader, while n1 had been the leader for 2.3 s."));
+        assertTrue(page.contains("<bdi>n1 leads</bdi>") && page.contains("n3 is the leader and reaches no majority"));
         assertFalse(page.contains("term 0"));
     }
 

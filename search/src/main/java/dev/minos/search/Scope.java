@@ -95,12 +95,22 @@ public final class Scope {
      *
      * @param excluded the families of faults that are not to be injected, each with the reason
      * @param omittedStrategies those of {@link #OPTIONAL_STRATEGIES} that get no time
+     * @param omittedWorkloads the built-in ones that the user has left out
      */
     public record Wish(
             Map<String, WorkloadSource> workloads,
             Map<FaultFamily, String> excluded,
             boolean onlyCrashPoints,
-            Set<String> omittedStrategies) {}
+            Set<String> omittedStrategies,
+            Set<String> omittedWorkloads) {
+        public Wish(
+                Map<String, WorkloadSource> workloads,
+                Map<FaultFamily, String> excluded,
+                boolean onlyCrashPoints,
+                Set<String> omittedStrategies) {
+            this(workloads, excluded, onlyCrashPoints, omittedStrategies, Set.of());
+        }
+    }
 
     /**
      * Why something is left out.
@@ -142,6 +152,7 @@ public final class Scope {
             throw new SearchedSystem.UnfitException(
                     "Nothing to search: " + omitted.keySet().iterator().next().text() + ".");
         }
+        wish.omittedWorkloads().forEach(name -> consider("workload " + name, "--workload leaves it out"));
         WorkloadSource registers = workloads.get(WorkloadSource.REGISTERS);
         hasOnlyWeakReads = registers != null
                 && Workloads.mayVary(sample(registers, sizes.get(0)))

@@ -19,11 +19,9 @@ record NextSteps(PrintWriter terminal, Path out) {
                 .toList();
     }
 
-    void afterFailure(Path run, String cause) {
+    void afterFailure(Path run) {
         terminal.println();
-        if (!cause.isEmpty()) {
-            terminal.println("cause    " + cause);
-        }
+
         terminal.println("replay   " + command("replay", run) + " --times 3");
         terminal.println("shrink   " + command("shrink", run));
     }

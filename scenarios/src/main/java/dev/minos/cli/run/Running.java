@@ -238,7 +238,7 @@ final class Running {
             NextSteps next = new NextSteps(terminal, out);
             for (Path run :
                     NextSteps.failed(results).stream().limit(NextSteps.MAX_RUNS).toList()) {
-                next.afterFailure(run, page == null ? "" : ReportPage.cause(run).orElse(""));
+                next.afterFailure(run);
             }
         }
         terminal.flush();

@@ -18,6 +18,7 @@ import dev.minos.scenario.internal.shrink.Replay;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.scenario.internal.shrink.Reproducer;
 import dev.minos.scenario.internal.shrink.Reproduction;
+import dev.minos.search.finding.BugReport;
 import dev.minos.testbed.Clusters;
 import dev.minos.testbed.Links;
 import dev.minos.testbed.Place;
@@ -28,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -119,6 +121,16 @@ public final class ShrinkCommand extends Subcommand {
                 place.store().maskSecrets(directory.path(), terminal::println);
             }
             int code = conclude(result, directory, original, terminal);
+            if (result.latest() != null) {
+                Path shrunk = Objects.requireNonNullElse(failure.finding(), original.scenario());
+                terminal.println("summary  "
+                        + BugReport.write(
+                                result,
+                                kind,
+                                directory.path().resolve(Reproduction.FILE),
+                                shrunk,
+                                place.store().secrets()));
+            }
             interruption.exitCode(code);
             return code;
         }

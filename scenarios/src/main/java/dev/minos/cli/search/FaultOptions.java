@@ -6,12 +6,14 @@ import dev.minos.search.Scope;
 import dev.minos.search.generate.FaultFamily;
 import dev.minos.search.generate.WorkloadSource;
 import dev.minos.testbed.Place;
+import dev.minos.testbed.builtin.Catalogue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -63,7 +65,12 @@ final class FaultOptions {
     private boolean crashPoints;
 
     Scope.Wish wish(Map<String, WorkloadSource> workloads, Place place) {
-        return new Scope.Wish(workloads, excluded(place), crashPoints, omittedStrategies());
+        Set<String> others = new TreeSet<>(
+                place.carriesMessages()
+                        ? Set.of()
+                        : WorkloadSource.builtIn(Catalogue::scenario).keySet());
+        others.removeAll(workloads.keySet());
+        return new Scope.Wish(workloads, excluded(place), crashPoints, omittedStrategies(), others);
     }
 
     @Nullable

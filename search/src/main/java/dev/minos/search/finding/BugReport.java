@@ -1,8 +1,13 @@
 package dev.minos.search.finding;
 
 import dev.minos.report.internal.html.Formats;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.internal.judge.failure.FailureKind;
+import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.shrink.ReplayLine;
+import dev.minos.scenario.internal.shrink.Reproduction;
+import dev.minos.system.internal.spi.Secrets;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -21,7 +27,10 @@ import java.util.stream.Stream;
  * A finding as Markdown that can be sent to the store's maintainers. Whatever a store or a user wrote is escaped, or in
  * an indented block, where Markdown has no markup.
  */
-record BugReport(LocatedFinding located, Entry.Start start) {
+public record BugReport(LocatedFinding located, String system, String minos, String started, String build) {
+    /** Where the files of a finding are, unless its summary has been written elsewhere too. */
+    static final String BESIDE = "the directory of this file";
+
     /** The word before a version says whose it is. Those of protocols and formats seldom have three parts. */
     private static final Pattern VERSION =
             Pattern.compile("(?i)(?:[\\w-]+[ .])?(?:version\\W{1,4}v?|\\bv)\\d+\\.\\d+\\.\\d+(?:[.+-]?\\w)*");
@@ -30,14 +39,74 @@ record BugReport(LocatedFinding located, Entry.Start start) {
     /** A store names its version when it starts. */
     private static final int LINES_OF_A_START = 200;
 
-    String markdown() throws IOException {
+    static BugReport of(LocatedFinding located, Entry.Start start) {
+        return new BugReport(located, start.system(), start.version(), start.started(), start.build());
+    }
+
+    /**
+     * Writes the summary of what {@code minos shrink} has found beside its scenario, and in place of that of the finding which was shrunk.
+     *
+     * @param scenario the file of the result, whose failed replays are in the same directory
+     * @param shrunk the scenario that was shrunk
+     * @return the new summary
+     */
+    public static Path write(Reproduction result, FailureKind kind, Path scenario, Path shrunk, Secrets secrets)
+            throws IOException {
+        RunResult latest = Objects.requireNonNull(result.latest());
+        RecordedRun run = new RecordedRun(latest.directory());
+        String name = latest.directory().getFileName().toString();
+        Entry.Reproduction reproduction = Entry.Reproduction.of(
+                result, scenario.getFileName().toString(), ReplayLine.of(scenario, latest.directory()), List.of());
+        List<String> faults = FaultKinds.ofPlan(result.failsWithoutFaults() ? List.of() : reproduction.plan());
+        Entry.Finding finding = new Entry.Finding(
+                        kind.key(),
+                        kind.description(),
+                        "",
+                        List.of(),
+                        name,
+                        0,
+                        reproduction,
+                        "",
+                        List.of(kind.key()),
+                        faults,
+                        result.minimal(),
+                        "",
+                        new Entry.Details(List.of(), faults, Findings.settings(result.scenario()), List.of()))
+                .shownBy(Evidence.of(kind, run, latest.modes(), secrets), name);
+        BugReport report = new BugReport(
+                new LocatedFinding(finding, scenario.resolveSibling("")),
+                run.info().system(),
+                run.info().version(),
+                run.info().started(),
+                "");
+        if (Files.exists(fileOf(shrunk))) {
+            Files.writeString(
+                    fileOf(shrunk),
+                    report.markdown("the directory "
+                            + escaped(scenario.resolveSibling("").toString())));
+        }
+        return Files.writeString(fileOf(scenario), report.markdown(BESIDE));
+    }
+
+    /** Returns the name of the summary that belongs to a scenario's file: {@code summary-2.md} for {@code finding-2.yaml}. */
+    static String nameOf(String scenario) {
+        return scenario.replaceFirst("(?:finding(-\\d+)|[^/]*)\\.yaml$", "summary$1.md");
+    }
+
+    static Path fileOf(Path scenario) {
+        return scenario.resolveSibling(nameOf(String.valueOf(scenario.getFileName())));
+    }
+
+    /** @param where the directory of the finding's scenario, in words */
+    String markdown(String where) throws IOException {
         Entry.Finding finding = located.finding();
         Entry.Reproduction reproduction = finding.reproduction();
-        Optional<YamlMap> system = systemFile();
-        String store = system.map(file -> file.textOrNull("name")).orElse(start.system());
+        Optional<YamlMap> described = systemFile();
+        String store = described.map(file -> file.textOrNull("name")).orElse(system);
         List<String> setup = new ArrayList<>();
         version().ifPresent(text -> setup.add("version  " + text));
-        system.filter(file -> file.has("command"))
+        described
+                .filter(file -> file.has("command"))
                 .map(file -> CommandText.withoutSecrets(file.texts("command")))
                 .ifPresent(command -> setup.add("command  " + command));
         setup.addAll(FindingText.conditions(finding));
@@ -47,8 +116,11 @@ record BugReport(LocatedFinding located, Entry.Start start) {
             scenario.add(0, "faults   " + reproduction.remark());
         }
         // The directory is elsewhere after a download. A command has it as the start of a word, which may be quoted.
-        String directory = ReplayLine.word(located.run()).replaceAll("^'|'$", "");
+        String directory =
+                ReplayLine.word(located.scenario().resolveSibling("")).replaceAll("^'|'$", "");
         scenario.add("run      " + located.command().replace(directory, "EPISODE"));
+        Path evidence =
+                Path.of("EPISODE").resolve(located.scenario().resolveSibling("").relativize(located.evidence()));
         return """
                 # %s
 
@@ -63,16 +135,18 @@ record BugReport(LocatedFinding located, Entry.Start start) {
                 ## Scenario
 
                 %s
-                EPISODE stands for the directory of this file. It has the scenario, the history of the clients and the logs of the nodes.
+                EPISODE stands for %s. The evidence comes from the run in %s, which has the history of the clients and the logs of the nodes.
                 """.formatted(
                         escaped(store + ": " + FindingText.title(finding)),
-                        escaped(start.version()),
-                        escaped(start.started().replaceFirst("T.*", "")),
+                        escaped(minos),
+                        escaped(started.replaceFirst("T.*", "")),
                         block(setup),
                         block(FindingText.evidence(finding).stream()
                                 .map(line -> line.replace(directory, "EPISODE"))
                                 .toList()),
-                        block(scenario));
+                        block(scenario),
+                        where,
+                        escaped(evidence.toString()));
     }
 
     private Optional<YamlMap> systemFile() throws IOException {
@@ -85,8 +159,8 @@ record BugReport(LocatedFinding located, Entry.Start start) {
     /** Returns the build that the user has named, or else the first line of a log that names a version. */
     private Optional<String> version() throws IOException {
         Path nodes = new RunDirectory(located.run()).nodes();
-        if (!start.build().isEmpty() || !Files.isDirectory(nodes)) {
-            return Optional.of(start.build()).filter(build -> !build.isEmpty());
+        if (!build.isEmpty() || !Files.isDirectory(nodes)) {
+            return Optional.of(build).filter(named -> !named.isEmpty());
         }
         try (Stream<Path> logs =
                 Files.find(nodes, 2, (file, any) -> file.toString().endsWith(".log"))) {

@@ -181,8 +181,22 @@ public record Entry(
      * @param struck the kinds of fault in a finding's episode
      * @param settings the node options that the search had changed, each as {@code NAME=VALUE}
      * @param trace the log around its crash
+     * @param title the failure in one line; it and the rest are empty in the journals of earlier releases
+     * @param story the recorded facts that lead to the failure, a line each
+     * @param replay the run that the evidence comes from, relative to the search's directory; empty if that is the episode
      */
-    public record Details(List<String> releasedKeys, List<String> struck, List<String> settings, List<String> trace) {}
+    public record Details(
+            List<String> releasedKeys,
+            List<String> struck,
+            List<String> settings,
+            List<String> trace,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String title,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> story,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String replay) {
+        public Details(List<String> releasedKeys, List<String> struck, List<String> settings, List<String> trace) {
+            this(releasedKeys, struck, settings, trace, "", List.of(), "");
+        }
+    }
 
     /** @param reason why the workload did not pass; empty if it did */
     public record Outcome(String workload, String conclusion, String reason) {}
@@ -201,6 +215,7 @@ public record Entry(
      * @param counterexample its anomalies, as the terminal shows them
      * @param run its directory, relative to the search's
      * @param afterMillis from the start of the search to the end of that episode
+     * @param cause its story in one text; in the journals of earlier releases, the faults around its counterexample
      * @param symptoms its key, and those of the symptoms that came with it
      * @param faults the {@link FaultKinds} that it may need
      * @param minimal whether shrinking has shown that it needs all of them
@@ -260,6 +275,31 @@ public record Entry(
             return with(other, isShown ? kinds : faults, isShown && isMinimal, known);
         }
 
+        /** Returns this finding as another run has shown it. */
+        Finding shownBy(Evidence evidence, String replay) {
+            return new Finding(
+                    key,
+                    description,
+                    evidence.sentence(),
+                    evidence.counterexample(),
+                    run,
+                    afterMillis,
+                    reproduction,
+                    String.join("\n", evidence.story()),
+                    symptoms,
+                    faults,
+                    minimal,
+                    known,
+                    new Details(
+                            details.releasedKeys(),
+                            details.struck(),
+                            details.settings(),
+                            evidence.trace(),
+                            evidence.title(),
+                            evidence.story(),
+                            replay));
+        }
+
         Finding knownAs(String name) {
             return with(reproduction, faults, minimal, name);
         }
@@ -301,7 +341,23 @@ public record Entry(
             boolean withoutFaults,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> nearest,
             int rounds) {
-        /** The faults to show, a line each. */
+        static Reproduction of(
+                dev.minos.scenario.internal.shrink.Reproduction result,
+                String scenario,
+                String command,
+                List<String> nearest) {
+            return new Reproduction(
+                    scenario,
+                    result.scenario().plan().lines(),
+                    command,
+                    result.rate().replays(),
+                    result.rate().failed(),
+                    result.failsWithoutFaults(),
+                    nearest,
+                    result.scenario().rounds());
+        }
+
+        /** Returns the faults to show, a line each. */
         public List<String> shown() {
             return nearest.isEmpty()
                     ? plan.stream().map(FaultText::step).toList()

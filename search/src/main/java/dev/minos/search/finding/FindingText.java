@@ -15,16 +15,15 @@ import java.util.stream.Collectors;
 
 /** Findings as text: for the terminal and for CI servers. */
 public final class FindingText {
-    static final String SUMMARY = "summary.md";
+
     static final String SNIPPET = "known.yaml";
 
     private FindingText() {}
 
-    /** The log of a crash has its message, so the title leaves that out, unless it is not clear which lines those are. */
     public static String title(Entry.Finding finding) {
-        return finding.details().trace().isEmpty() || Identity.is(CrashKey.LAST_WORDS, finding.key())
+        return finding.details().title().isEmpty()
                 ? finding.description()
-                : finding.description().split(": ", 2)[0];
+                : finding.details().title();
     }
 
     /** Returns what happened. The verdict on a crash would repeat its log for each node. */
@@ -36,9 +35,7 @@ public final class FindingText {
                         && ViolationText.quoted(text, finding.sentence()).isEmpty())
                 .forEach(text -> lines.add(text.replaceFirst("^  ", "")));
         trace.forEach(line -> lines.add("log      " + line.replace("\t", "    ")));
-        if (!finding.cause().isEmpty()) {
-            lines.add("cause    " + finding.cause());
-        }
+        finding.details().story().forEach(line -> lines.add("story    " + line));
         return lines;
     }
 
@@ -77,6 +74,9 @@ public final class FindingText {
     }
 
     static String needs(Entry.Finding finding) {
+        if (finding.reproduction().plan().isEmpty() && !finding.faults().isEmpty()) {
+            return "no fault of its scenario, although its cluster also met " + String.join(", ", finding.faults());
+        }
         return finding.faults().isEmpty()
                 ? "no fault"
                 : (finding.minimal() ? "" : "at most ")
@@ -90,9 +90,8 @@ public final class FindingText {
      * @param all the new findings, in the order of their numbers
      */
     public static List<String> nextSteps(FindingGroup group, List<FindingGroup> all, Path knownFile) {
-        Path run = group.episodes().get(0).run();
         List<String> lines = new ArrayList<>();
-        lines.add("  summary  " + run.resolve(SUMMARY));
+        lines.add("  summary  " + group.episodes().get(0).summary());
         String file = ReplayLine.word(knownFile);
         List<FindingGroup> together = all.stream()
                 .filter(other -> episodeOf(other).equals(episodeOf(group)))
@@ -136,13 +135,13 @@ public final class FindingText {
                     .filter(one -> fresh.contains(one.finding()))
                     .toList();
             StringBuilder entries = new StringBuilder();
-            List<String> summaries = new ArrayList<>();
+
             for (LocatedFinding one : own.isEmpty() ? run.getValue() : own) {
                 entries.append(KnownFindings.snippet(one));
-                summaries.add(new BugReport(one, search.starts().get(0)).markdown());
+                Files.writeString(
+                        one.summary(), BugReport.of(one, search.starts().get(0)).markdown(BugReport.BESIDE));
             }
             Files.writeString(run.getKey().resolve(SNIPPET), entries);
-            Files.writeString(run.getKey().resolve(SUMMARY), String.join("\n", summaries));
         }
     }
 

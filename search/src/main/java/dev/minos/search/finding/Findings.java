@@ -8,7 +8,6 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.describe.Reason;
 import dev.minos.scenario.internal.describe.file.ScenarioYaml;
 import dev.minos.scenario.internal.execute.ScenarioRun;
-import dev.minos.scenario.internal.explain.ViolationText;
 import dev.minos.scenario.internal.judge.failure.FailureKind;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.record.Clause;
@@ -200,10 +199,11 @@ public final class Findings {
         if (isFirst) {
             Files.move(episode.directory(), run);
         }
-        String cause = "";
+        Secrets secrets = directory.masked().secrets();
+        Evidence evidence = Evidence.of(kind, episode.sentence(), secrets);
         String name = run.getFileName().toString();
         Path scenario = new RunDirectory(run).scenario();
-        List<String> counterexample = List.of();
+
         List<String> plan = episode.scenario().plan().lines();
         Entry.Reproduction reproduction = new Entry.Reproduction(
                 name + "/" + scenario.getFileName(),
@@ -218,39 +218,40 @@ public final class Findings {
             if (isFirst) {
                 limitSize(run);
             }
-            counterexample = kind.isWrongData() ? ViolationText.lines(episode.modes(), run) : List.of();
+            evidence = Evidence.of(kind, new RecordedRun(run), episode.modes(), secrets);
             Reproducer unreplayed = reproducer(run, kind, false);
             reproduction = write(unreplayed.original(), run, unusedScenario(run), unreplayed.nearest());
             ReportPage.write(run);
-            cause = kind.isWrongData() ? ReportPage.cause(run).orElse("") : "";
+
         } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
             // The verdict holds without its explanation.
             told.accept("report   incomplete for episode " + number + ": " + Reason.of(e));
         }
         Stream<FailureKind> others = Symptoms.accompanying(kind, failure.workload.symptoms())
                 .filter(other -> triage.isNew(kind) && triage.isNew(other));
-        Secrets secrets = directory.masked().secrets();
         return new Entry.Finding(
-                kind.key(),
-                kind.description(),
-                secrets.masked(episode.sentence()),
-                counterexample.stream().map(secrets::masked).toList(),
-                name,
-                failure.after.toMillis(),
-                reproduction,
-                cause,
-                Stream.concat(Stream.of(kind), others)
-                        .map(FailureKind::key)
-                        .distinct()
-                        .toList(),
-                triage.faults(),
-                false,
-                "",
-                new Entry.Details(kind.releasedKeys(), triage.faults(), settings(episode.scenario()), kind.trace()));
+                        kind.key(),
+                        kind.description(),
+                        "",
+                        List.of(),
+                        name,
+                        failure.after.toMillis(),
+                        reproduction,
+                        "",
+                        Stream.concat(Stream.of(kind), others)
+                                .map(FailureKind::key)
+                                .distinct()
+                                .toList(),
+                        triage.faults(),
+                        false,
+                        "",
+                        new Entry.Details(
+                                kind.releasedKeys(), triage.faults(), settings(episode.scenario()), List.of()))
+                .shownBy(evidence, "");
     }
 
     /** Failpoints do nothing until a fault uses them. */
-    private static List<String> settings(Scenario scenario) {
+    static List<String> settings(Scenario scenario) {
         return scenario.nodeOptions().entrySet().stream()
                 .filter(option -> !option.getKey().equals("failpoints"))
                 .map(option -> option.getKey() + "=" + option.getValue())
@@ -331,8 +332,9 @@ public final class Findings {
                             : current.confirm(budget);
             Path own = directory.path().resolve(finding.reproduction().scenario());
             Path file = own.equals(new RunDirectory(run).scenario()) ? unusedScenario(run) : own;
-            return finding.replayed(
+            Entry.Finding replayed = finding.replayed(
                     write(result, run, file, current.nearest()), result.isReproduced(), result.minimal());
+            return result.latest() == null ? replayed : withReplay(replayed, kind, result.latest());
         } catch (IOException | RuntimeException e) {
             if (!interrupted) {
                 told.accept("replay   impossible: " + Reason.of(e));
@@ -341,6 +343,24 @@ public final class Findings {
         } finally {
             Trees.remove(replaysOf(run));
         }
+    }
+
+    /** Moves a failed replay beside the finding's scenario, and takes the evidence from it, so that both tell of the same faults. */
+    private Entry.Finding withReplay(Entry.Finding finding, FailureKind kind, RunResult replay) throws IOException {
+        String name = finding.reproduction().scenario().replaceFirst("\\.yaml$", "-replay");
+        Path kept = directory.path().resolve(name);
+        new RunDirectory(replay.directory()).forgetData();
+        directory.masked().maskAll(replay.directory(), told);
+        Trees.remove(kept);
+        Files.move(replay.directory(), kept);
+        ReportPage.write(kept);
+        return finding.shownBy(
+                Evidence.of(
+                        kind,
+                        new RecordedRun(kept),
+                        replay.modes(),
+                        directory.masked().secrets()),
+                name);
     }
 
     private Path replaysOf(Path run) {
@@ -354,16 +374,12 @@ public final class Findings {
     private Entry.Reproduction write(Reproduction result, Path run, Path file, List<String> nearest)
             throws IOException {
         Files.writeString(file, ScenarioYaml.text(result.scenario()));
-        List<String> plan = result.scenario().plan().lines();
-        return new Entry.Reproduction(
+        boolean isLong = result.scenario().plan().lines().size() > MAX_FAULTS;
+        return Entry.Reproduction.of(
+                result,
                 run.getFileName() + "/" + file.getFileName(),
-                plan,
                 ReplayLine.of(file, run),
-                result.rate().replays(),
-                result.rate().failed(),
-                result.failsWithoutFaults(),
-                plan.size() > MAX_FAULTS ? nearest : List.of(),
-                result.scenario().rounds());
+                isLong ? nearest : List.of());
     }
 
     public void interrupt() {

@@ -13,6 +13,21 @@ public record LocatedFinding(Entry.Finding finding, Path directory) {
         return directory.resolve(finding.run());
     }
 
+    /** Returns the run that its evidence comes from: its latest failed replay, or else its episode. */
+    Path evidence() {
+        return directory.resolve(evidenceName());
+    }
+
+    String evidenceName() {
+        return finding.details().replay().isEmpty()
+                ? finding.run()
+                : finding.details().replay();
+    }
+
+    public Path summary() {
+        return BugReport.fileOf(scenario());
+    }
+
     public Path scenario() {
         return directory.resolve(finding.reproduction().scenario());
     }

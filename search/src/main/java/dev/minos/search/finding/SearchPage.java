@@ -105,7 +105,7 @@ public record SearchPage(SearchRecord search, Path home) {
                 number,
                 group.isOutdated() ? "Earlier finding" : group.isKnown() ? "Known finding" : "Finding",
                 number,
-                Formats.visible(finding.description(), 200),
+                Formats.visible(FindingText.title(finding), 200),
                 Formats.visible(introduction(finding), LONGEST_SENTENCE),
                 withTrace(finding.details().trace(), evidence(located)),
                 Formats.count(Math.max(1, search.occurrences(group)), "episode"),
@@ -138,7 +138,8 @@ public record SearchPage(SearchRecord search, Path home) {
     private Markup nextSteps(FindingGroup group) {
         LocatedFinding first = group.episodes().get(0);
         String run = first.finding().run();
-        if (!first.has(run + "/" + FindingText.SUMMARY)) {
+        String summary = BugReport.nameOf(first.finding().reproduction().scenario());
+        if (!first.has(summary)) {
             return Markup.NONE;
         }
         return Markup.of(
@@ -148,7 +149,7 @@ public record SearchPage(SearchRecord search, Path home) {
                 """,
                 command(ReplayLine.command("replay", first.run()) + " --times 3"),
                 command(ReplayLine.command("shrink", first.run())),
-                link(first.directory(), run + "/" + FindingText.SUMMARY),
+                link(first.directory(), summary),
                 link(first.directory(), run + "/" + FindingText.SNIPPET),
                 group.episodes().stream().skip(1).map(this::otherEpisode).toList());
     }
@@ -185,13 +186,14 @@ public record SearchPage(SearchRecord search, Path home) {
     /** The episode's own drawing, or the journal's text if there is none. */
     private Markup evidence(LocatedFinding located) {
         Entry.Finding finding = located.finding();
-        Markup text = block(finding.counterexample());
+        Markup text = block(Stream.concat(finding.counterexample().stream(), finding.details().story().stream())
+                .toList());
         try {
-            List<Markup> figures = ReportPage.counterexamples(located.run());
+            List<Markup> figures = ReportPage.counterexamples(located.evidence(), finding.key());
             return Markup.of(
-                    "{}<p><a href=\"{}\">The episode's report</a> has its charts and logs.</p>",
+                    "{}<p><a href=\"{}\">The report of this run</a> has its charts and logs.</p>",
                     figures.isEmpty() ? List.of(text) : figures,
-                    link(located.directory(), finding.run() + "/report.html"));
+                    link(located.directory(), located.evidenceName() + "/report.html"));
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
             return Markup.of("{}<p class=\"hint\">The episode's files are gone or cannot be read.</p>", text);
         }

@@ -263,8 +263,9 @@ final class FindingsTest {
                 "finding.yaml", List.of("0s kill n1", "1s kill n2"), "", 1, 1, false, List.of("at 1 s: kill n2"), 1);
         Entry.Finding finding = search.newFindings().get(0).replayed(part, true, false);
 
-        String summary =
-                new BugReport(new LocatedFinding(finding, out), search.starts().get(0)).markdown();
+        String summary = BugReport.of(
+                        new LocatedFinding(finding, out), search.starts().get(0))
+                .markdown(BugReport.BESIDE);
 
         assertTrue(summary.contains("faults   2 in the scenario; these were nearest"), summary);
     }
@@ -284,7 +285,7 @@ final class FindingsTest {
                 logs.resolve("node.log"),
                 "java.version=17.0.2\nprotocol version 1.1\n12:00 INFO: shelf v3.3.0-rc1, starting\n");
 
-        String summary = new BugReport(finding, search.starts().get(0)).markdown();
+        String summary = BugReport.of(finding, search.starts().get(0)).markdown(BugReport.BESIDE);
 
         assertTrue(summary.startsWith("# shelf: "), summary);
         assertTrue(summary.contains("version  its log says 'shelf v3.3.0-rc1'\n"), summary);

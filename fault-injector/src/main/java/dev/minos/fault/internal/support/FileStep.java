@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
  *     the operation has already taken effect
  */
 public record FileStep(String operation, String path, String previous) {
-    public static final List<String> OPERATIONS = List.of("create", "write", "fsync", "rename", "truncate", "delete");
+    public static final String FSYNC = "fsync";
+    public static final List<String> OPERATIONS = List.of("create", "write", FSYNC, "rename", "truncate", "delete");
     /** Only a read that misses the page cache is seen. It follows the start or another read, and no change follows it. */
     public static final String READ = "read";
 

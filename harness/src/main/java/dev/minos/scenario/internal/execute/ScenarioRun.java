@@ -5,17 +5,21 @@ import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
+import dev.minos.fault.internal.support.ForEach;
 import dev.minos.history.History;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.describe.file.ScenarioBuilder;
 import dev.minos.scenario.internal.describe.file.ScenarioYaml;
 import dev.minos.scenario.internal.execute.RunDisplays.ProgressSources;
 import dev.minos.scenario.internal.execute.client.RunFacts;
 import dev.minos.scenario.internal.execute.client.RunState;
 import dev.minos.scenario.internal.execute.reuse.ClusterLease;
 import dev.minos.scenario.internal.execute.reuse.Companion;
+import dev.minos.scenario.internal.execute.reuse.SharedCluster;
 import dev.minos.scenario.internal.execute.reuse.Systems;
 import dev.minos.scenario.internal.judge.mode.Judge;
 import dev.minos.scenario.internal.judge.rule.FinishedRun;
@@ -57,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  * stop and check what it has recorded.
  */
 public final class ScenarioRun {
-    private final Setup setup;
+    private Setup setup;
     private RunFacts facts;
     private final RunState state;
     private @Nullable IOException unwritten;
@@ -136,7 +140,19 @@ public final class ScenarioRun {
      * the cluster, which has not been started then, cannot support the scenario.
      */
     public RunResult run() throws IOException, InterruptedException, CannotInjectException {
-        return run(List.of()).get(0);
+        List<Companion> load =
+                Companion.ofLoad(facts.scenario(), facts.directory().path());
+        if (load.isEmpty()) {
+            return run(load).get(0);
+        }
+        try (SharedCluster shared = new SharedCluster(setup.systems())) {
+            shared.expect(load);
+            setup = setup.on(shared, setup.seed());
+            RunResult result = run(load).get(0);
+            shared.ended(result);
+            ForEach.forEach(load, Companion::delete);
+            return result;
+        }
     }
 
     /** Not API: the same on a leased cluster that expects these companions, whose results follow this scenario's. */
@@ -156,11 +172,13 @@ public final class ScenarioRun {
             masked = new MaskedFiles(Secrets.of(system));
             List<RunPart> parts = new ArrayList<>();
             for (int i = 0; i < runs.size(); i++) {
-                parts.add(runs.get(i)
-                        .prepare(
-                                i == 0
-                                        ? system
-                                        : lease.orElseThrow().companions().get(i - 1)));
+                ScenarioRun run = runs.get(i);
+                List<Workload> others = runs.stream()
+                        .filter(other -> !other.equals(run))
+                        .map(other -> other.facts.scenario().workload())
+                        .toList();
+                parts.add(run.prepare(
+                        i == 0 ? system : lease.orElseThrow().companions().get(i - 1), others));
             }
             RunExecution execution = new RunExecution(parts, setup.systems(), new Displays());
             try (MachineLoad machine = MachineLoad.of(system, facts.clock())) {
@@ -189,9 +207,12 @@ public final class ScenarioRun {
         return results;
     }
 
-    private RunPart prepare(SystemUnderTest system) throws IOException, CannotInjectException {
+    /** @param others the workloads that run beside this one, which its recorded scenario must have for a replay */
+    private RunPart prepare(SystemUnderTest system, List<Workload> others) throws IOException, CannotInjectException {
         facts = facts.on(system);
-        AtomicFiles.write(facts.directory().scenario(), ScenarioYaml.text(facts.scenario()));
+        AtomicFiles.write(
+                facts.directory().scenario(),
+                ScenarioYaml.text(ScenarioBuilder.of(facts.scenario(), draft -> draft.beside = others)));
         if (facts.policy().refusesUnfitFaults()) {
             requireBearable(system.cluster());
         }

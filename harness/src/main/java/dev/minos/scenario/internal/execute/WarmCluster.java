@@ -5,6 +5,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.language.Trigger;
+import dev.minos.fault.internal.support.ForEach;
 import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
@@ -100,8 +101,11 @@ public final class WarmCluster implements AutoCloseable {
             throw new CannotInjectException(obstacle);
         }
         long seed = episode.seedOr(setup.seed());
-        List<Companion> beside = beside(episode.withSeed(seed), companions, runDirectory);
-        SharedCluster shared = clusterFor(episode, companions);
+        List<Companion> load =
+                companions.isEmpty() ? Companion.ofLoad(episode.withSeed(seed), runDirectory) : List.of();
+        List<Companion> beside = load.isEmpty() ? beside(episode.withSeed(seed), companions, runDirectory) : load;
+        SharedCluster shared =
+                clusterFor(episode, beside.stream().map(Companion::scenario).toList());
         shared.expect(beside);
         earlier = shared.scenarios();
         shared.passed(false);
@@ -115,7 +119,8 @@ public final class WarmCluster implements AutoCloseable {
             if (interrupted) {
                 run.interrupt();
             }
-            List<RunResult> results = run.run(beside);
+            List<RunResult> results = run.run(beside).subList(0, 1 + companions.size());
+            ForEach.forEach(load, Companion::delete);
             phaseMillis = run.state().phaseMillis();
             shared.ended(results);
             ClusterAge before = age;

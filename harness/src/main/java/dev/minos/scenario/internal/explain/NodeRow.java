@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -90,7 +91,7 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
         return rows;
     }
 
-    private static String status(StatusSample sample, String withoutLeader) {
+    static String status(StatusSample sample, String withoutLeader) {
         if (sample.error() != null) {
             return "the status request fails: " + sample.error();
         }
@@ -118,7 +119,7 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
                 if (!isOwn && !node.equals(history.askedNode(i))) {
                     continue;
                 }
-                String kind = (history.mode(i) == null ? "" : history.mode(i) + " ") + kindOf(history, i);
+                String kind = kindOf(history, i);
                 if (Served.is(history, i)) {
                     found.latest.remove(kind);
                 } else if (isOwn && history.error(i) != null) {
@@ -132,17 +133,6 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
             return found;
         }
 
-        /** A node may still serve requests that change nothing, so their success must not count for its writes. */
-        private static String kindOf(History history, int i) {
-            String f = history.f(i);
-            Object argument = history.values().get(history.argument(i));
-            return switch (TrafficKinds.isReadOnlyTransaction(f, argument) ? Operation.READ : f) {
-                case Operation.READ -> "reads";
-                case Operation.WRITE, Operation.CAS, Operation.DELETE, Transaction.F -> "writes";
-                default -> f + " requests";
-            };
-        }
-
         Stream<String> failing() {
             return latest.entrySet().stream()
                     .map(kind -> "0 of " + kind.getValue().size() + " " + quoted(kind.getKey()) + " ok since "
@@ -151,20 +141,40 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
         }
 
         List<String> error() {
-            Stream<Integer> rows = latest.isEmpty()
-                    ? all.stream()
-                    : latest.values().stream().flatMap(List::stream).sorted();
-            Map<String, List<Integer>> byTemplate =
-                    rows.collect(Collectors.groupingBy(i -> LogTemplates.of(String.valueOf(history.error(i)))));
-            return byTemplate.values().stream().max(Comparator.comparingInt(List::size)).stream()
-                    .map(same -> {
-                        int last = same.get(same.size() - 1);
-                        return (latest.isEmpty() ? "(earlier) " : "")
-                                + counted(same.size(), String.valueOf(history.error(last))) + " (last at "
-                                + Phrases.seconds(history.invokedNanos(last)) + ")";
-                    })
+            List<Integer> rows = latest.isEmpty()
+                    ? all
+                    : latest.values().stream().flatMap(List::stream).sorted().toList();
+            return mostFrequentError(history, rows).stream()
+                    .map(same -> (latest.isEmpty() ? "(earlier) " : "") + counted(history, same) + " (last at "
+                            + Phrases.seconds(history.invokedNanos(same.get(same.size() - 1))) + ")")
                     .toList();
         }
+    }
+
+    /** Names the kind of a request in the plural. A node may still serve requests that change nothing, so writes count apart. */
+    static String kindOf(History history, int i) {
+        String f = history.f(i);
+        Object argument = history.values().get(history.argument(i));
+        return (history.mode(i) == null ? "" : history.mode(i) + " ")
+                + switch (TrafficKinds.isReadOnlyTransaction(f, argument) ? Operation.READ : f) {
+                    case Operation.READ -> "reads";
+                    case Operation.WRITE, Operation.CAS, Operation.DELETE, Transaction.F -> "writes";
+                    default -> f + " requests";
+                };
+    }
+
+    /** Returns those of the rows that have the most frequent error, apart from its numbers. */
+    static Optional<List<Integer>> mostFrequentError(History history, List<Integer> rows) {
+        return rows.stream()
+                .collect(Collectors.groupingBy(i -> LogTemplates.of(String.valueOf(history.error(i)))))
+                .values()
+                .stream()
+                .max(Comparator.comparingInt(List::size));
+    }
+
+    /** Returns the error of the last of these rows, after their number. */
+    static String counted(History history, List<Integer> rows) {
+        return counted(rows.size(), String.valueOf(history.error(rows.get(rows.size() - 1))));
     }
 
     private static String counted(int count, String text) {

@@ -4,7 +4,6 @@ import dev.minos.checker.Counterexample;
 import dev.minos.checker.internal.explain.OperationPicture;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
-import dev.minos.history.Operation;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
@@ -17,12 +16,10 @@ import dev.minos.scenario.internal.judge.verdict.DiskFaults;
 import dev.minos.scenario.internal.judge.verdict.ModeStatus;
 import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import dev.minos.scenario.internal.record.Note;
-import dev.minos.scenario.internal.record.timeline.NodeTrack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -35,7 +32,6 @@ public final class ViolationText {
     /** A longer history is not read again only to draw a few of its operations. */
     private static final long MAX_HISTORY_BYTES = 100 << 20;
 
-    private static final int MAX_ROLES = 8;
     private static final Set<String> SHOWN_ELSEWHERE = Set.of(BoundCheck.DETAIL, Judge.KNOSSOS);
 
     private ViolationText() {}
@@ -46,10 +42,11 @@ public final class ViolationText {
      * @param directory the run's directory
      */
     public static List<String> lines(List<ModeResult> modes, Path directory) {
-        return read(directory, run -> lines(modes, run, Set.of()));
+        return read(directory, run -> lines(modes, run, Set.of(), ViolationText::ofNodes));
     }
 
-    private static List<String> lines(List<ModeResult> modes, RecordedRun run, Set<String> hidden) {
+    private static List<String> lines(
+            List<ModeResult> modes, RecordedRun run, Set<String> hidden, Function<RecordedRun, List<String>> rest) {
         List<String> lines = new ArrayList<>();
         for (ModeResult mode : modes) {
             if ((mode.expectation() != Expectation.ANY || mode.violatesClaim())
@@ -59,7 +56,7 @@ public final class ViolationText {
                 separate(lines);
             }
         }
-        List<String> nodes = ofNodes(run);
+        List<String> nodes = rest.apply(run);
         if (!nodes.isEmpty()) {
             separate(lines);
             nodes.forEach(line -> lines.add("  " + line));
@@ -68,9 +65,23 @@ public final class ViolationText {
         return lines;
     }
 
-    /** The rows of the nodes and the disk faults of a run that the store failed, without indentation. */
-    public static List<String> ofNodes(Path directory) {
-        return read(directory, ViolationText::ofNodes);
+    /** Returns the stories of a run's failures, and then the state of its nodes, without indentation. */
+    public static List<String> ofCluster(Path directory) {
+        return read(directory, ViolationText::ofCluster);
+    }
+
+    private static List<String> ofCluster(RecordedRun run) {
+        List<String> lines = new ArrayList<>();
+        try {
+            for (Story story : Story.of(run)) {
+                lines.add("story: " + AnomalyText.plain(story.title()));
+                story.text().forEach(line -> lines.add("  " + line));
+            }
+        } catch (IOException unreadable) {
+            return List.of(unreadable(unreadable));
+        }
+        lines.addAll(ofNodes(run));
+        return lines;
     }
 
     private static List<String> ofNodes(RecordedRun run) {
@@ -85,10 +96,8 @@ public final class ViolationText {
                 lines.add("nodes at the end, each with its most frequent error and the log lines that only it has:");
                 NodeRow.of(run, history(run)).forEach(row -> lines.addAll(row.lines()));
             }
-            List<String> faults = verdict.isStoreFailure() ? DiskFaults.sentences(run.faults()) : List.of();
-            if (!faults.isEmpty()) {
-                lines.add("crash points and disk faults:");
-                faults.forEach(text -> lines.add("  - " + AnomalyText.plain(text)));
+            if (verdict.isStoreFailure()) {
+                DiskFaults.harshness(run.faults()).forEach(text -> lines.add(AnomalyText.plain(text)));
             }
         } catch (IOException unreadable) {
             lines.add(unreadable(unreadable));
@@ -98,7 +107,9 @@ public final class ViolationText {
 
     /** The {@link #lines} of a run without what it says elsewhere: the quoted anomaly, staleness bounds and Knossos' opinion. */
     public static List<String> below(RunResult result) {
-        return unquoted(result.verdict(), read(result.directory(), run -> lines(result.modes(), run, SHOWN_ELSEWHERE)));
+        return unquoted(
+                result.verdict(),
+                read(result.directory(), run -> lines(result.modes(), run, SHOWN_ELSEWHERE, ViolationText::ofCluster)));
     }
 
     /** The same for the anomalies of one mode, without indentation. */
@@ -148,13 +159,9 @@ public final class ViolationText {
     private static List<String> of(ModeResult mode, RecordedRun run, Set<String> hidden) {
         List<String> lines = new ArrayList<>();
         lines.add(ModeStatus.Kind.ofViolation(mode).note() + " violation in " + mode.mode() + ":");
-        List<Operation> cited = List.of();
+
         if (mode.violations().isEmpty()) {
-            History history = history(run);
-            lines.addAll(AnomalyText.lines(mode.anomalies(), mode.details(), history));
-            cited = mode.anomalies().isEmpty()
-                    ? cited
-                    : AnomalyText.cited(history, mode.anomalies().get(0).operations());
+            lines.addAll(AnomalyText.lines(mode.anomalies(), mode.details(), history(run)));
         } else {
             ModeResult.Violation first = mode.violations().get(0);
             lines.add(AnomalyText.names(
@@ -170,10 +177,9 @@ public final class ViolationText {
             Counterexample example = first.example();
             if (example != null) {
                 lines.addAll(OperationPicture.draw(example));
-                cited = example.shown();
             }
         }
-        lines.addAll(roles(cited, run));
+
         if (mode.staleness() != null && mode.staleness().stale() > 0) {
             lines.add(staleReads(mode));
         }
@@ -183,26 +189,6 @@ public final class ViolationText {
         return lines;
     }
 
-    /** What each node was while it served the last operations. */
-    private static List<String> roles(List<Operation> cited, RecordedRun run) {
-        List<NodeTrack> tracks;
-        try {
-            tracks = run.timeline().tracks();
-        } catch (IOException unreadable) {
-            return List.of();
-        }
-        Map<String, String> operations = new LinkedHashMap<>();
-        cited.stream()
-                .sorted(Comparator.comparingInt(Operation::invoked))
-                .skip(Math.max(0, cited.size() - MAX_ROLES))
-                .forEach(one ->
-                        operations.merge(NodeTrack.during(tracks, one), "#" + one.index(), (a, b) -> a + ", " + b));
-        operations.remove("");
-        return operations.entrySet().stream()
-                .map(role -> AnomalyText.plain(role.getValue() + ": " + role.getKey()))
-                .toList();
-    }
-
     private static void separate(List<String> lines) {
         if (lines.isEmpty() || !lines.get(lines.size() - 1).isEmpty()) {
             lines.add("");
@@ -210,7 +196,7 @@ public final class ViolationText {
     }
 
     /** Empty if it cannot be read: the evidence is then printed without a picture. */
-    private static History history(RecordedRun run) {
+    static History history(RecordedRun run) {
         try {
             return Files.size(run.files().history()) > MAX_HISTORY_BYTES
                     ? History.builder().build()

@@ -56,6 +56,11 @@ public record RunDirectory(Path path) {
         return path.resolve("processes.jsonl");
     }
 
+    /** Returns the file with the times of the fsyncs on the nodes' simulated disks. */
+    public Path fsyncs() {
+        return path.resolve("fsyncs.json");
+    }
+
     public Path links() {
         return path.resolve("links.jsonl");
     }

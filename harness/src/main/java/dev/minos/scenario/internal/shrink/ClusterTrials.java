@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,9 @@ final class ClusterTrials implements Trials, AutoCloseable {
     /** How long the latest replay took that showed the failure. */
     private long failureNanos;
 
+    /** The last replay of each candidate that showed the failure. */
+    private final Map<Candidate, RunResult> failed = new HashMap<>();
+
     private int runs;
     private int errors;
     private boolean hasRun;
@@ -73,6 +77,11 @@ final class ClusterTrials implements Trials, AutoCloseable {
         stopped = true;
         cluster.interrupt();
         running().ifPresent(RunState::interrupt);
+    }
+
+    @Nullable
+    RunResult latestFailure(Candidate candidate) {
+        return failed.get(candidate);
     }
 
     private Optional<RunState> running() {
@@ -139,6 +148,8 @@ final class ClusterTrials implements Trials, AutoCloseable {
                 Trial trial = measured(outcome, result);
                 if (outcome == Outcome.NO_FAILURE || isTrial) {
                     Trees.remove(directory);
+                } else if (outcome == Outcome.SAME_FAILURE) {
+                    failed.put(candidate, result);
                 }
                 if (stopped && outcome != Outcome.SAME_FAILURE) {
                     break;

@@ -7,7 +7,6 @@ import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Trigger;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
-import dev.minos.scenario.internal.judge.verdict.DiskFaults;
 import dev.minos.scenario.internal.record.RunFiles;
 import dev.minos.scenario.internal.record.timeline.FaultSpan;
 import dev.minos.scenario.internal.record.timeline.RunEvents;
@@ -119,10 +118,5 @@ public record CrashRecord(
                 .map(fault -> FaultKind.verbOf(fault.fault()) + (isStrict(fault.fault()) ? " strict" : "") + " at "
                         + fault.log().evidence().get(FileStep.EVIDENCE))
                 .toList();
-    }
-
-    /** The line of a fault and, if it struck at a step, the moment and what the disks did. */
-    static String text(FaultSpan fault) {
-        return fault.fault() + (fault.log().evidence().containsKey(FileStep.EVIDENCE) ? DiskFaults.details(fault) : "");
     }
 }

@@ -1,9 +1,11 @@
 package dev.minos.scenario.internal.shrink;
 
 import dev.minos.checker.Anomaly;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.Plan;
+import dev.minos.fault.internal.support.FileStep;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -11,6 +13,7 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.judge.failure.FailureKind;
 import dev.minos.scenario.internal.judge.mode.AnomalyText;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
+import dev.minos.scenario.internal.judge.verdict.DiskFaults;
 import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import dev.minos.scenario.internal.record.timeline.FaultSpan;
 import java.io.IOException;
@@ -19,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * When a run first failed, on its own clock. A fault that began later cannot be the cause.
@@ -170,6 +172,7 @@ record Onset(long nanos, long writeNanos, long harmNanos, List<FaultSpan> faults
     }
 
     private static String text(FaultSpan fault) {
-        return String.format(Locale.ROOT, "at %.1f s: %s", fault.fromNanos() / 1e9, CrashRecord.text(fault));
+        return "at " + Phrases.seconds(fault.fromNanos()) + ": " + fault.fault()
+                + (fault.log().evidence().containsKey(FileStep.EVIDENCE) ? DiskFaults.details(fault) : "");
     }
 }

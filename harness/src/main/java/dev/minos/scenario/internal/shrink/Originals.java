@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -64,16 +65,18 @@ record Originals(
         boolean seeksLoss = kind.equals(FailureKind.LOST_WRITES)
                 && recorded.scenario().workload().kind().isOfRegisters();
         long earlierWrites = ClusterAge.read(run.files().path()).writes();
+        Duration stepTime = Duration.ofNanos(Math.min(onset.nanos(), info.endedNanos()) - roles.phaseNanos())
+                .dividedBy(Math.max(1, plain.size()));
+        Widening.Recorded known = new Widening.Recorded(
+                earlierWrites, stepTime, recorded.scenario().beside());
         Forms forms = new Forms(
                 plain,
                 (int) starts.stream().filter(onset::isUpToWrite).count(),
-                Widening.sets(mayDelay && canDelay(info, plain), seeksLoss, earlierWrites > 0),
+                Widening.sets(mayDelay && canDelay(info, plain), seeksLoss, known),
                 lastResorts(run.files(), alone, plain));
         Duration took = Duration.ofNanos(info.endedNanos() - roles.phaseNanos());
         Candidate untried = earlierWrites > 0 && plain.rounds() == 1 ? inUntriedRounds(plain, took) : plain;
         Duration checks = Duration.ofMillis(info.millis()).minusNanos(info.endedNanos());
-        Duration stepTime = Duration.ofNanos(Math.min(onset.nanos(), info.endedNanos()) - roles.phaseNanos())
-                .dividedBy(Math.max(1, plain.size()));
         return new Originals(
                 stoppingAsRecorded(recorded.scenario(), run),
                 recorded.seed(),
@@ -81,7 +84,7 @@ record Originals(
                 untried,
                 onset.nearest(),
                 checks.plus(PATIENCE),
-                new Widening.Recorded(earlierWrites, stepTime));
+                known);
     }
 
     /** The faults that began before the violation, in a run that lasts a little beyond it. */
@@ -168,6 +171,7 @@ record Originals(
             }
             draft.plan = candidate.plan();
             draft.rounds = candidate.rounds();
+            draft.beside = List.of();
             draft.setPhases(timing.warmUp(), time);
             candidate.widenings().forEach(change -> change.apply(draft, candidate, recorded));
             draft.seed = seed;
@@ -179,5 +183,13 @@ record Originals(
                     .filter(condition -> isLong && condition.kind() == Condition.Kind.FAILOVER)
                     .toList();
         });
+    }
+
+    /** Returns the candidate with the workloads that ran beside the failed one. Only a failure without them may drop them. */
+    Candidate withOtherWorkloads(Candidate candidate) {
+        return recorded.beside().isEmpty()
+                ? candidate
+                : candidate.widened(Stream.concat(candidate.widenings().stream(), Stream.of(Widening.OTHER_WORKLOADS))
+                        .collect(Collectors.toSet()));
     }
 }

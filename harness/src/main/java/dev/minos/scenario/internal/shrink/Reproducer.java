@@ -88,7 +88,12 @@ public final class Reproducer {
     /** The run up to its violation, not yet replayed. */
     public Reproduction original() {
         return new Reproduction(
-                scenario(originals.scenario().name(), originals.untried()), Rate.NONE, false, false, false);
+                scenario(originals.scenario().name(), originals.withOtherWorkloads(originals.untried())),
+                Rate.NONE,
+                false,
+                false,
+                false,
+                null);
     }
 
     /** The faults that were active at or just before the violation, a line each. */
@@ -138,13 +143,15 @@ public final class Reproducer {
             return new Reproduction(
                     scenario(
                             name,
-                            result.isReproduced() || result.rate().replays() > 0
+                            result.isReproduced()
                                     ? result.candidate()
-                                    : originals.untried()),
+                                    : originals.withOtherWorkloads(
+                                            result.rate().replays() > 0 ? result.candidate() : originals.untried())),
                     result.rate(),
                     result.minimal(),
                     result.isReproduced(),
-                    shrinking.failsWithoutFaults());
+                    shrinking.failsWithoutFaults(),
+                    trials.latestFailure(result.candidate()));
         } finally {
             timer.shutdownNow();
             current = null;

@@ -76,6 +76,7 @@ final class Shrinking {
         try {
             // The warm-up may have been chosen by luck, and it prolongs every run.
             boolean ignored = reduction.accept(start.without(Widening.EARLIER_WRITES));
+            boolean unused = reduction.accept(reduction.current().without(Widening.OTHER_WORKLOADS));
             if (start.size() > 0) {
                 reduction.guess(suspects);
                 reduction.remove();

@@ -53,6 +53,18 @@ enum Widening {
         boolean needsFault() {
             return false;
         }
+    },
+    /** The workloads that ran beside the failed one load the store again. */
+    OTHER_WORKLOADS {
+        @Override
+        void apply(ScenarioBuilder draft, Candidate faults, Recorded recorded) {
+            draft.beside = recorded.beside();
+        }
+
+        @Override
+        boolean needsFault() {
+            return false;
+        }
     };
 
     /**
@@ -60,8 +72,9 @@ enum Widening {
      *
      * @param earlierWrites how many its cluster had acknowledged before it
      * @param stepTime the mean time of its steps up to the violation
+     * @param beside the workloads that ran beside it
      */
-    record Recorded(long earlierWrites, Duration stepTime) {}
+    record Recorded(long earlierWrites, Duration stepTime, List<Workload> beside) {}
 
     private static final int KEYS = 500;
     private static final LinkFault DELAY = (LinkFault) Fault.parse("slow all>all 20ms");
@@ -90,12 +103,12 @@ enum Widening {
      * Returns the sets of changes that are worth trying, the most promising first.
      *
      * @param seeksLoss whether the failure is a lost write to a register, for which all sets but the last have many keys
-     * @param isAged whether the cluster had taken writes before the failed run
      */
-    static List<Set<Widening>> sets(boolean canDelay, boolean seeksLoss, boolean isAged) {
+    static List<Set<Widening>> sets(boolean canDelay, boolean seeksLoss, Recorded recorded) {
         List<Set<Widening>> sets = new ArrayList<>();
         for (List<Widening> changes : List.of(
                 List.<Widening>of(),
+                List.of(OTHER_WORKLOADS),
                 List.of(EARLIER_WRITES),
                 List.of(DELAYED_LINKS, PATIENT_CLIENTS),
                 List.of(DELAYED_LINKS),
@@ -103,7 +116,8 @@ enum Widening {
             Set<Widening> set = seeksLoss ? EnumSet.of(MANY_KEYS) : EnumSet.noneOf(Widening.class);
             changes.stream()
                     .filter(change -> canDelay || change != DELAYED_LINKS)
-                    .filter(change -> isAged || change != EARLIER_WRITES)
+                    .filter(change -> recorded.earlierWrites() > 0 || change != EARLIER_WRITES)
+                    .filter(change -> !recorded.beside().isEmpty() || change != OTHER_WORKLOADS)
                     .forEach(set::add);
             sets.add(set);
         }

@@ -99,7 +99,7 @@ class ViolationTextTest {
                 run.resolve("history.jsonl"),
                 request.formatted(1, "n2", "\"fail\",\"error\":\"no leader\"").repeat(3)
                         + request.formatted(2, "n1", "\"ok\""));
-        List<String> lines = ViolationText.ofNodes(run);
+        List<String> lines = ViolationText.ofCluster(run);
         assertEquals(List.of("the log of n1 at its crash:", "  | at loadIndex"), lines.subList(0, 2));
         assertEquals(
                 List.of(), lines.stream().filter(line -> line.contains("fails")).toList());

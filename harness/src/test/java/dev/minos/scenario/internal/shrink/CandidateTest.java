@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -176,7 +177,7 @@ final class CandidateTest {
 
     private static Roles roles(StatusSample... statuses) {
         List<NodeTrack> tracks = NodeTrack.of(List.of("n1", "n2", "n3"), List.of(statuses));
-        return new Roles(new Timeline(List.of(), List.of(statuses), tracks, RunEvents.NONE, List.of()), 0);
+        return new Roles(new Timeline(List.of(), List.of(statuses), tracks, RunEvents.NONE, List.of(), Map.of()), 0);
     }
 
     private static Scenario episode(String... steps) {

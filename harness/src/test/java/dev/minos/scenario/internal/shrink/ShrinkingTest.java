@@ -215,7 +215,11 @@ final class ShrinkingTest {
                 (candidate, leader) ->
                         candidate.size() == 3 && (candidate.widenings().contains(Widening.MANY_KEYS) || luck[0]-- > 0));
         Shrinking.Result result = new Shrinking(overwriting, 3, 0)
-                .reproduce(new Forms(isolations(3), 3, Widening.sets(true, true, false), List.of()));
+                .reproduce(new Forms(
+                        isolations(3),
+                        3,
+                        Widening.sets(true, true, new Widening.Recorded(0, Duration.ZERO, List.of())),
+                        List.of()));
         assertEquals(Set.of(Widening.MANY_KEYS), result.candidate().widenings());
         assertEquals(new Rate(4, 0, 4), result.rate());
     }

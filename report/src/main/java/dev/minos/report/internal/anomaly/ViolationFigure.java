@@ -1,6 +1,7 @@
 package dev.minos.report.internal.anomaly;
 
 import dev.minos.checker.Anomaly;
+import dev.minos.checker.Counterexample;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import dev.minos.report.internal.data.Run;
@@ -12,7 +13,7 @@ import dev.minos.scenario.internal.record.timeline.FaultSpan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -29,27 +30,36 @@ public record ViolationFigure(Run run, Violation violation, List<Operation> oper
     private static final int MAX_INDEXES = 12;
 
     Markup markup(String title) {
-        FaultContext context = new FaultContext(run.faults(), run.tracks());
-        Optional<Operation> culprit = context.culprit(operations, violation);
-        String testbed =
-                culprit.map(op -> context.of(op, operations, violation)).orElse("");
+
         return Markup.of(
                 """
-                <figure class="why-figure"><figcaption><p class="sentence">{}</p>{}</figcaption>
+                <figure class="why-figure"><figcaption><p class="sentence">{}</p></figcaption>
                 {}{}{}</figure>
                 """,
                 caption(violation),
-                Markup.when(!testbed.isEmpty(), Markup.of("<p class=\"circumstances\">{}</p>", testbed)),
                 CycleGraph.of(violation, operations, title),
                 evidence(),
                 operations.isEmpty()
                         ? Markup.when(
                                 !violation.operations().isEmpty(),
                                 Markup.of("<p>Its operations are not in the history.</p>"))
-                        : drawing(title, culprit.map(Operation::index).orElse(-1)));
+                        : drawing(title, culprit()));
     }
 
-    /** The name of the anomaly and what happened. */
+    /** Returns the index of the operation that a counterexample turns on: by its role, or else the last read; -1 if there is none. */
+    private int culprit() {
+        Set<Counterexample.Role> roles = Set.of(Counterexample.Role.STALE_OBSERVATION, Counterexample.Role.CULPRIT);
+        return operations.stream()
+                .filter(op -> roles.contains(violation.roleOf(op.index()).type()))
+                .findFirst()
+                .or(() -> operations.stream()
+                        .filter(op -> violation.isCounterexample() && OperationText.reads(op))
+                        .reduce((earlier, later) -> later))
+                .map(Operation::index)
+                .orElse(-1);
+    }
+
+    /** Returns the name of the anomaly and what happened. */
     public static Markup caption(Violation violation) {
         String sentence = StoredText.sentence(violation.sentence(), 900);
         return Markup.of(

@@ -333,6 +333,6 @@ final class ViolationPicture {
         String role = span.role().equals(NodeSpan.DOWN) ? "no response" : span.role();
         return (role.equals("unknown") ? "running" : role)
                 + (leader == null || span.leads() ? "" : " of " + Formats.visible(leader, 20))
-                + span.termAfter(", term ");
+                + (span.term() > 0 ? ", term " + span.term() : "");
     }
 }

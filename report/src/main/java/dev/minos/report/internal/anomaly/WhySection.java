@@ -100,22 +100,6 @@ public final class WhySection {
         return figure(mode, drawn(mode).get(0));
     }
 
-    /** The faults and leaders around the first counterexample of a mode, after the number of its offending operation. */
-    public Optional<String> cause(ModeResult mode) {
-        FaultContext context = new FaultContext(run.faults(), run.tracks());
-        return drawn(mode).stream().findFirst().flatMap(first -> {
-            List<Operation> its = first.operations().stream()
-                    .map(operations::get)
-                    .filter(Objects::nonNull)
-                    .sorted(Comparator.comparingInt(Operation::invoked))
-                    .toList();
-            return context.culprit(its, first)
-                    .flatMap(op -> Optional.of(context.of(op, its, first))
-                            .filter(text -> !text.isEmpty())
-                            .map(text -> "#" + op.index() + ": " + Formats.visible(text, 900)));
-        });
-    }
-
     /** Lost writes fail a mode that allows anything, but do not make its stale reads unexpected. */
     public static ModeStatus.Kind status(Run run, ModeResult mode) {
         boolean isAllowed = ModeStatus.Kind.ofViolation(mode) == ModeStatus.Kind.ALLOWED;

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.checker.measure.ReadStaleness;
 import dev.minos.fault.Link;
 import dev.minos.report.internal.data.Neighbours;
-import dev.minos.report.internal.data.NodeLog;
 import dev.minos.report.internal.data.OperationGroups;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.Selection;
@@ -17,6 +16,7 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.internal.judge.service.Availability;
 import dev.minos.scenario.internal.judge.stored.RunInfo;
+import dev.minos.scenario.internal.record.log.NodeLog;
 import dev.minos.scenario.internal.record.timeline.FaultSpan;
 import dev.minos.scenario.internal.record.timeline.NodeSpan;
 import dev.minos.scenario.internal.record.timeline.NodeTrack;
@@ -274,7 +274,7 @@ public final class ChartData {
         Map<String, Log> logs = new LinkedHashMap<>();
         for (NodeLog log : all) {
             List<List<Object>> lines = log.lines().stream()
-                    .map(line -> List.<Object>of(seconds(line.nanos()), NodeLog.shown(line)))
+                    .map(line -> List.<Object>of(seconds(line.nanos()), StorySection.shown(line)))
                     .toList();
             logs.put(Formats.visible(log.node(), 20), new Log(log.left(), lines));
         }

@@ -20,7 +20,7 @@ public final class NodesSection {
             return Markup.NONE;
         }
         List<NodeRow> rows = NodeRow.areDue(run.judgement()) ? NodeRow.of(recorded, run.history()) : List.of();
-        List<Markup> faults = DiskFaults.sentences(run.faults()).stream()
+        List<Markup> faults = DiskFaults.harshness(run.faults()).stream()
                 .map(text -> Markup.of("<li>{}</li>", Formats.visible(text, 900)))
                 .toList();
         Markup table = Markup.of("""
@@ -37,7 +37,7 @@ public final class NodesSection {
                 Markup.when(!rows.isEmpty(), table),
                 Markup.when(
                         !faults.isEmpty(),
-                        Markup.of("<section><h2>Crash points and disk faults</h2><ul>{}</ul></section>", faults)));
+                        Markup.of("<section><h2>The simulated disk</h2><ul>{}</ul></section>", faults)));
     }
 
     private static Markup trace(Note crash) {

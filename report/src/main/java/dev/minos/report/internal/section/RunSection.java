@@ -1,8 +1,8 @@
 package dev.minos.report.internal.section;
 
 import dev.minos.checker.measure.ReadStaleness;
+import dev.minos.history.Operation;
 import dev.minos.report.internal.anomaly.WhySection;
-import dev.minos.report.internal.data.NodeLog;
 import dev.minos.report.internal.data.OperationGroups;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.Traffic;
@@ -17,13 +17,17 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.judge.mode.Figures;
 import dev.minos.scenario.internal.judge.rule.MissedClients;
 import dev.minos.scenario.internal.judge.service.Availability;
+import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.judge.stored.RunInfo;
+import dev.minos.scenario.internal.record.log.NodeLog;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** One run on the page: what was found, why, what it cost, what was done to the cluster, and the charts. */
 public final class RunSection {
@@ -37,9 +41,11 @@ public final class RunSection {
     private final RunOverview overview;
     private final List<ReadStaleness> staleness;
     private final List<String> warnings;
+    private final Markup story;
 
     public RunSection(Run run) throws IOException {
         warnings = run.warnings();
+        story = StorySection.of(run);
         this.run = run;
         availability =
                 run.recorded() == null ? Availability.NONE : run.recorded().availability();
@@ -65,8 +71,26 @@ public final class RunSection {
     }
 
     public String chartData(int roomBytes) throws IOException {
-        List<NodeLog> logs = NodeLog.of(run, new WhySection(run).cited(), roomBytes / LOGS_PART);
-        return ChartData.of(run, kinds, staleness, availability, logs, roomBytes);
+        return ChartData.of(run, kinds, staleness, availability, logs(roomBytes / LOGS_PART), roomBytes);
+    }
+
+    /** Returns the logs in about so many bytes. Each keeps the lines around the drawn operations, and first around its own. */
+    private List<NodeLog> logs(int bytes) throws IOException {
+        RecordedRun recorded = run.recorded();
+        List<Operation> cited = new WhySection(run).cited();
+        List<NodeLog> logs = new ArrayList<>();
+        for (String node : run.info().nodes()) {
+            List<Long> moments = cited.stream()
+                    .sorted(Comparator.comparing(op -> !node.equals(op.node())))
+                    .flatMap(op -> Stream.of(op.invokedNanos(), op.completedNanos()))
+                    .filter(nanos -> nanos >= 0)
+                    .toList();
+            if (recorded != null) {
+                logs.add(recorded.log(node, moments)
+                        .shortened(moments, bytes / run.info().nodes().size()));
+            }
+        }
+        return logs;
     }
 
     public Markup timeline(int roomBytes) throws IOException {
@@ -125,6 +149,7 @@ public final class RunSection {
         }
         Map<String, Markup> parts = new LinkedHashMap<>();
         parts.put("Findings", findings);
+        parts.put("Story", story);
         parts.put("Figures", figures());
         parts.put("Anomalies", new WhySection(run).markup());
         parts.put("Timeline", timeline);

@@ -40,6 +40,7 @@ public final class ScenarioBuilder {
     public Set<String> holdTo;
     public int rounds;
     public @Nullable String symptom;
+    public List<Workload> beside;
 
     private ScenarioBuilder(Scenario scenario) {
         name = scenario.name();
@@ -62,6 +63,7 @@ public final class ScenarioBuilder {
         holdTo = scenario.holdTo();
         rounds = scenario.rounds();
         symptom = scenario.symptom();
+        beside = scenario.beside();
     }
 
     /** Changes the lengths of the first two phases, and keeps the rest of the timing. */
@@ -105,7 +107,8 @@ public final class ScenarioBuilder {
                         null,
                         Set.of(),
                         1,
-                        null),
+                        null,
+                        List.of()),
                 change);
     }
 
@@ -133,6 +136,7 @@ public final class ScenarioBuilder {
                 draft.load,
                 draft.holdTo,
                 draft.rounds,
-                draft.symptom);
+                draft.symptom,
+                draft.beside);
     }
 }

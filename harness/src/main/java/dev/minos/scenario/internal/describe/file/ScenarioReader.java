@@ -28,6 +28,7 @@ public final class ScenarioReader {
             "generated",
             "nodes",
             "workload",
+            "beside",
             "load",
             "warm-up",
             "writeback",
@@ -115,7 +116,12 @@ public final class ScenarioReader {
                 load(yaml),
                 holdTo(yaml),
                 rounds(yaml),
-                yaml.textOrNull("symptom"));
+                yaml.textOrNull("symptom"),
+                yaml.has("beside")
+                        ? yaml.maps("beside").stream()
+                                .map(other -> WorkloadReader.read(other, modes))
+                                .toList()
+                        : List.of());
     }
 
     private static int rounds(YamlMap yaml) {

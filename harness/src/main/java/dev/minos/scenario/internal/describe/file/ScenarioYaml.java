@@ -7,6 +7,7 @@ import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Step;
+import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.describe.Timing;
 import dev.minos.scenario.internal.describe.workload.RegisterWorkload;
 import java.math.BigDecimal;
@@ -54,15 +55,13 @@ public final class ScenarioYaml {
             lines.add("seed: " + scenario.seed());
         }
         lines.add("workload:");
-        if (!scenario.workload().kind().word().equals(RegisterWorkload.KIND.word())) {
-            lines.add("  kind: " + scenario.workload().kind().word());
+        workload(scenario.workload()).forEach(line -> lines.add("  " + line));
+        if (!scenario.beside().isEmpty()) {
+            lines.add("beside:");
         }
-        new TreeMap<>(scenario.workload().kind().settings())
-                .forEach((name, value) -> lines.add("  " + name + ": " + quoted(value)));
-        lines.add("  keys: " + scenario.workload().keys());
-        lines.add("  timeout: " + Durations.text(scenario.workload().timeout()));
-        lines.add("  clients:");
-        scenario.workload().groups().forEach(group -> lines.add("    - " + group(group)));
+        for (Workload other : scenario.beside()) {
+            lines.add("  - " + String.join("\n    ", workload(other)));
+        }
         if (scenario.load() != null) {
             lines.add("load: " + scenario.load().text());
         }
@@ -112,6 +111,19 @@ public final class ScenarioYaml {
         scenario.expectations()
                 .forEach((mode, expected) -> lines.add("  " + mode + ": " + expectation(scenario, mode)));
         return String.join("\n", lines) + "\n";
+    }
+
+    private static List<String> workload(Workload workload) {
+        List<String> lines = new ArrayList<>();
+        if (!workload.kind().word().equals(RegisterWorkload.KIND.word())) {
+            lines.add("kind: " + workload.kind().word());
+        }
+        new TreeMap<>(workload.kind().settings()).forEach((name, value) -> lines.add(name + ": " + quoted(value)));
+        lines.add("keys: " + workload.keys());
+        lines.add("timeout: " + Durations.text(workload.timeout()));
+        lines.add("clients:");
+        workload.groups().forEach(group -> lines.add("  - " + group(group)));
+        return lines;
     }
 
     private static String expectation(Scenario scenario, String mode) {

@@ -18,6 +18,7 @@ import dev.minos.fault.internal.support.FileStep;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.internal.execute.client.RunFacts;
 import dev.minos.scenario.internal.execute.reach.Situations;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.record.SampleFile;
 import dev.minos.scenario.internal.record.log.LogTemplates;
 import dev.minos.scenario.internal.record.timeline.RunEvents;
@@ -79,6 +80,7 @@ public final class EventMonitor implements Events, AutoCloseable {
     private final List<Disk> disks = new ArrayList<>();
     private final StepCounts steps = new StepCounts();
     private final CallList calls = new CallList();
+    private final FsyncTimes fsyncs = new FsyncTimes();
     private final AtomicInteger turns = new AtomicInteger();
     private volatile boolean isClosed;
 
@@ -150,9 +152,15 @@ public final class EventMonitor implements Events, AutoCloseable {
         Disk disk = system.cluster().disk(node);
         if (disk != null && disk.observe((operation, path) -> log.happened(Event.FILE, node, operation + " " + path))) {
             disks.add(disk);
+            if (disk.steps() != null) {
+                fsyncs.observe(node);
+            }
             listen(disk, call -> {
                 if (!call.step().operation().equals(FileStep.READ)) {
                     steps.add(call.step(), clock.getAsLong());
+                }
+                if (call.step().operation().equals(FileStep.FSYNC)) {
+                    fsyncs.add(node, clock.getAsLong());
                 }
                 calls.add(node, call);
                 return log.called(node, call);
@@ -326,6 +334,7 @@ public final class EventMonitor implements Events, AutoCloseable {
             }
         }
         if (!disks.isEmpty()) {
+            Files.writeString(new RunDirectory(directory).fsyncs(), fsyncs.json());
             Files.writeString(directory.resolve(RunEvents.CALLS), calls.json());
             Files.writeString(directory.resolve(RunEvents.STEPS), steps.json().toPrettyString() + "\n");
         }

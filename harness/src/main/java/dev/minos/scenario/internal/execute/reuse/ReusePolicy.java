@@ -47,6 +47,7 @@ public final class ReusePolicy {
                 && !hasNumericKeys(scenario)
                 // Not every store can tell a watcher where the changes of earlier scenarios end.
                 && !watches(scenario)
+                && scenario.beside().isEmpty()
                 && !scenario.timing().endless()
                 && scenario.needs().isEmpty()
                 // The words may be logged only at start-up, or as a late effect of an earlier scenario.

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -131,8 +132,15 @@ public final class Liveness {
                                     .flatMap(owed -> liveness.stallOfKeys(outages, owed)))
                     .toList();
         }
+        // The final checks allow for an overload. If the store fails them, no overload explains a stall that lasted
+        // until then.
+        boolean staysDown =
+                observed.finals().judged(rule.isAsserted(), observed.machine()).clauses(Effect.STORE_FAILED).stream()
+                        .anyMatch(clause -> clause.kind() == Clause.Kind.NO_RECOVERY);
+        Predicate<LivenessViolation> isProven = stall -> staysDown && stall.toNanos() >= observed.endNanos();
         return Stalls.NONE
-                .and(stalls, rule, observed.machine())
+                .and(stalls.stream().filter(isProven.negate()).toList(), rule, observed.machine())
+                .and(stalls.stream().filter(isProven).toList(), rule, new MachineLoad(observed::endNanos))
                 .notes()
                 .and(liveness.undecided(faults, observed.begunNanos(), observed.endNanos()))
                 .and(liveness.withheld());

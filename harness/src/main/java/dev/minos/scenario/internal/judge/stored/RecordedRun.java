@@ -20,6 +20,7 @@ import dev.minos.scenario.internal.record.Notes;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.record.RunFiles;
 import dev.minos.scenario.internal.record.RunRecord;
+import dev.minos.scenario.internal.record.log.NodeLog;
 import dev.minos.scenario.internal.record.timeline.FaultSpan;
 import dev.minos.scenario.internal.record.timeline.Interval;
 import dev.minos.scenario.internal.record.timeline.Timeline;
@@ -147,6 +148,15 @@ public final class RecordedRun {
             timeline = Timeline.read(directory, run.nodes(), faults());
         }
         return timeline;
+    }
+
+    /**
+     * Reads the log of a node, with its lines dated on the run's clock.
+     *
+     * @param moments those around which a very long log keeps its lines
+     */
+    public NodeLog log(String node, List<Long> moments) throws IOException {
+        return NodeLog.of(directory, run.started(), node, moments);
     }
 
     public Availability availability() throws IOException {

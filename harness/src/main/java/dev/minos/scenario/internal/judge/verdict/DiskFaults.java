@@ -41,7 +41,7 @@ public final class DiskFaults {
                 .sorted(Comparator.comparingLong(FaultSpan::fromNanos))
                 .toList();
         FaultSpan power = faults.stream()
-                .filter(fault -> fault.kind() == FaultKind.UNSYNC_DROP || fault.kind() == FaultKind.TORN_WRITE)
+                .filter(DiskFaults::isPowerFailure)
                 .reduce((earlier, later) -> later)
                 .orElse(null);
         List<String> struck = faults.stream()
@@ -51,12 +51,30 @@ public final class DiskFaults {
                 .toList();
         List<String> sentences =
                 new ArrayList<>(struck.subList(Math.max(0, struck.size() - MOST_LISTED), struck.size()));
-        faults.stream()
+        sentences.addAll(harshness(faults));
+        return sentences;
+    }
+
+    /** Returns a sentence for each thing that the disks did and that ext4 on a usual device does not. */
+    public static List<String> harshness(List<FaultSpan> faults) {
+        return faults.stream()
                 .map(fault -> fault.log().evidence().getOrDefault(DiskSteps.HARSHNESS, ""))
                 .filter(text -> !text.isEmpty())
                 .distinct()
-                .forEach(disk -> sentences.add("The failure may need " + disk + "."));
-        return sentences;
+                .map(disk -> "The failure may need " + disk + ".")
+                .toList();
+    }
+
+    /** Returns the line of a fault and, for a crash point or a power failure, its moment and what the disks did. */
+    public static String text(FaultSpan fault) {
+        return fault.fault()
+                + (isPowerFailure(fault) || fault.log().evidence().containsKey(FileStep.EVIDENCE)
+                        ? details(fault)
+                        : "");
+    }
+
+    private static boolean isPowerFailure(FaultSpan fault) {
+        return fault.kind() == FaultKind.UNSYNC_DROP || fault.kind() == FaultKind.TORN_WRITE;
     }
 
     private static String effect(FaultSpan fault) {

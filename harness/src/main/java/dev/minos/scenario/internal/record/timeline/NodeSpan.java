@@ -31,16 +31,6 @@ public record NodeSpan(
     /** Such as {@code a follower in term 7}. */
     String text() {
         String what = role.equals(DOWN) ? "unresponsive" : role.equals(UNKNOWN) ? "running" : "a " + role;
-        return (leads() ? "the leader" : what) + termAfter(" in term ");
-    }
-
-    /** Its term behind these words; nothing where the store tells none. */
-    public String termAfter(String words) {
-        return term > 0 ? words + term : "";
-    }
-
-    /** Whether this leader has come after what the other node knows of: by terms, or by time where none are told. */
-    public boolean supersedes(NodeSpan other) {
-        return term > 0 ? term > other.term : other.leads() && fromNanos > other.fromNanos;
+        return (leads() ? "the leader" : what) + (term > 0 ? " in term " + term : "");
     }
 }

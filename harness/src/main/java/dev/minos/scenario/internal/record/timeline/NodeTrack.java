@@ -1,12 +1,10 @@
 package dev.minos.scenario.internal.record.timeline;
 
-import dev.minos.history.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What one node said of itself during the run: its roles as spans, its commit index as samples. */
@@ -79,18 +77,8 @@ public record NodeTrack(String node, List<NodeSpan> spans, List<Commit> commits)
                 status.ready());
     }
 
-    /**
-     * A sentence about the role of an operation's node: one role if the samples around it agree, or else each that they
-     * show. Empty if it is not between two samples, or they show no role.
-     */
-    public static String during(List<NodeTrack> tracks, Operation operation) {
-        return tracks.stream()
-                .filter(track -> track.node.equals(operation.node()))
-                .map(track -> track.during(operation.invokedNanos(), operation.completedNanos()))
-                .collect(Collectors.joining());
-    }
-
-    String during(long fromNanos, long toNanos) {
+    /** Returns the role between two moments if the samples around them agree, or else each that they show; empty if they show none. */
+    public String during(long fromNanos, long toNanos) {
         NodeSpan first = at(fromNanos);
         NodeSpan last = at(Math.max(fromNanos, toNanos));
         if (first == null || last == null) {
@@ -104,10 +92,10 @@ public record NodeTrack(String node, List<NodeSpan> spans, List<Commit> commits)
                 .distinct()
                 .toList();
         if (roles.size() > 1) {
-            return "Around that time, " + node + " was " + String.join(", then ", roles) + ".";
+            return String.join(" or ", roles);
         }
         boolean hasRole = !first.role().equals(NodeSpan.DOWN) && !first.role().equals(NodeSpan.UNKNOWN);
-        return hasRole ? node + " was " + roles.get(0) + "." : "";
+        return hasRole ? roles.get(0) : "";
     }
 
     public @Nullable NodeSpan at(long nanos) {

@@ -28,12 +28,12 @@ final class NodeTrackTest {
                                 role(30, "leader", 8),
                                 role(40, "leader", 8)))
                 .get(0);
-        String both = "Around that time, n1 was a follower in term 7, then the leader in term 8.";
-        assertEquals("n1 was a follower in term 7.", track.during(12, 18));
+        String both = "a follower in term 7 or the leader in term 8";
+        assertEquals("a follower in term 7", track.during(12, 18));
         assertEquals(both, track.during(22, 23));
         assertEquals(both, track.during(18, 22));
         assertEquals(both, track.during(28, 35));
-        assertEquals("n1 was the leader in term 8.", track.during(31, 39));
+        assertEquals("the leader in term 8", track.during(31, 39));
         assertEquals("", track.during(5, 12));
         assertEquals("", track.during(35, 45));
     }

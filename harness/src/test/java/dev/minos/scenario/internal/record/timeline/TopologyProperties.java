@@ -6,6 +6,7 @@ import dev.minos.fault.Link;
 import dev.minos.fault.internal.language.Impact;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -28,7 +29,8 @@ final class TopologyProperties {
         List<FaultSpan> log = IntStream.range(0, random.nextInt(5))
                 .mapToObj(id -> fault(id, nodes, random))
                 .toList();
-        Timeline timeline = new Timeline(log, List.of(), NodeTrack.of(nodes, List.of()), RunEvents.NONE, List.of());
+        Timeline timeline =
+                new Timeline(log, List.of(), NodeTrack.of(nodes, List.of()), RunEvents.NONE, List.of(), Map.of());
 
         for (FaultPeriod period : FaultPeriod.of(log, new Interval(0, END))) {
             for (long at = period.time().fromNanos(); at < period.time().toNanos(); at++) {

@@ -1,4 +1,4 @@
-package dev.minos.report.internal.data;
+package dev.minos.scenario.internal.record.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -118,7 +118,8 @@ class NodeLogTest {
                 "2026-11-23T14:00:01.2Z no leader",
                 "2026-11-23T14:00:09.0Z no leader");
         assertEquals(2, log.lines().size());
-        assertEquals("no leader (3 times)", NodeLog.shown(log.lines().get(0)));
+        assertEquals("no leader", log.lines().get(0).text());
+        assertEquals(3, log.lines().get(0).times());
         assertEquals(0, log.left());
     }
 

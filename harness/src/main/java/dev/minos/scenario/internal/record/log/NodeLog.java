@@ -1,7 +1,6 @@
-package dev.minos.report.internal.data;
+package dev.minos.scenario.internal.record.log;
 
-import dev.minos.history.Operation;
-import dev.minos.report.internal.html.Formats;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.record.RunFiles;
 import dev.minos.scenario.internal.record.timeline.RunEvents;
 import java.io.IOException;
@@ -24,12 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +44,8 @@ public record NodeLog(String node, int total, List<Line> lines) {
     /** A date further into a line than this is part of what the line says. */
     private static final int DATE_WITHIN = 80;
 
-    private static final int LINE_LENGTH = 240;
+    /** A longer line is cut one character after this. */
+    public static final int LINE_LENGTH = 240;
     /** A log is shortened while it is read whenever it has this many lines, to a size of fewer than half as many. */
     private static final int MOST_KEPT = 100_000;
 
@@ -72,34 +72,43 @@ public record NodeLog(String node, int total, List<Line> lines) {
         }
     }
 
-    /** The logs of a run in about so many bytes, with the lines around these operations. */
-    public static List<NodeLog> of(Run run, List<Operation> cited, int bytes) throws IOException {
-        Path directory = run.directory();
-        Instant started;
+    /**
+     * Reads the log of a node. It is empty if the run does not say when it started, so that no line can be dated.
+     *
+     * @param moments those around which a very long log keeps its lines
+     */
+    public static NodeLog of(RunDirectory run, String started, String node, List<Long> moments) throws IOException {
+        // What a run calls its nodes is only text; it must not lead out of the run.
+        if (!node.matches("[A-Za-z0-9_-]{1,64}")) {
+            return new NodeLog(node, 0, List.of());
+        }
+        NavigableMap<Long, Long> arrivals =
+                arrivals(run.path().resolve(RunEvents.LOG_TIMES)).getOrDefault(node, new TreeMap<>());
         try {
-            started = Instant.parse(run.info().started());
+            return read(run.nodes().resolve(node).resolve("node.log"), node, Instant.parse(started), arrivals, moments);
         } catch (DateTimeParseException noLineCanBeDated) {
-            return List.of();
+            return new NodeLog(node, 0, List.of());
         }
-        if (directory == null) {
-            return List.of();
-        }
-        Map<String, NavigableMap<Long, Long>> arrivals = arrivals(directory.resolve(RunEvents.LOG_TIMES));
-        List<NodeLog> logs = new ArrayList<>();
-        for (String node : run.info().nodes()) {
-            // What a run calls its nodes is only text; it must not lead out of the run.
-            if (node.matches("[A-Za-z0-9_-]{1,64}")) {
-                List<Long> moments = cited.stream()
-                        .sorted(Comparator.comparing(op -> !node.equals(op.node())))
-                        .flatMap(op -> Stream.of(op.invokedNanos(), op.completedNanos()))
-                        .filter(nanos -> nanos >= 0)
-                        .toList();
-                Path file = directory.resolve("nodes").resolve(node).resolve("node.log");
-                logs.add(read(file, node, started, arrivals.getOrDefault(node, new TreeMap<>()), moments)
-                        .shortened(moments, bytes / run.info().nodes().size()));
-            }
-        }
-        return logs;
+    }
+
+    /** Returns when this line was first logged; empty if it was not. */
+    public OptionalLong timeOf(String logged) {
+        String text = undated(logged.stripTrailing()).strip();
+        String start = text.substring(0, Math.min(text.length(), LINE_LENGTH / 2));
+        return lines.stream()
+                .filter(line -> line.text.strip().startsWith(start))
+                .mapToLong(Line::nanos)
+                .findFirst();
+    }
+
+    /** Returns at most so many lines within a second of the moment, the nearest ones, in their order. */
+    public List<Line> near(long nanos, int most) {
+        List<Line> nearest = lines.stream()
+                .filter(line -> Math.abs(line.nanos - nanos) <= AROUND_NANOS)
+                .sorted(Comparator.comparingLong(line -> Math.abs(line.nanos - nanos)))
+                .limit(most)
+                .toList();
+        return nearest.stream().sorted(Comparator.comparingLong(Line::nanos)).toList();
     }
 
     /** For each node, when its log was first seen to have each size. A log that shrank was started anew. */
@@ -291,13 +300,5 @@ public record NodeLog(String node, int total, List<Line> lines) {
     /** How many lines of the file are not among these. */
     public int left() {
         return total - lines.stream().mapToInt(Line::times).sum();
-    }
-
-    public static String shown(Line line) {
-        // Only the start of a line was read, so its length is not known.
-        String start =
-                line.text().substring(0, Math.min(LINE_LENGTH, line.text().length()));
-        String text = Formats.visible(start.replace('\t', ' '), LINE_LENGTH) + (start.equals(line.text()) ? "" : "…");
-        return line.times() == 1 ? text : text + " (" + Formats.count(line.times()) + " times)";
     }
 }
