@@ -140,7 +140,7 @@ final class DoubtsTest {
             queue    | f,value,start,end,error;enqueue,1,1,2,;enqueue,2,3,4,;dequeue,1,5,6,;dequeue,,7,8,no messages; | failed-operations
             queue    | f,value,start,end,error;enqueue,1,1,2,;enqueue,2,3,4,;dequeue,1,5,6,;dequeue,,7,8,timeout; | valid
             kv       | f,value,start,end,error;put,a,1,2,STORED;put,b,3,4,STORED;get,a,5,6,;get,b,7,8,;  | failed-operations
-            kv       | f,key,value,start,end,error;put,x,a,1,2,;get,x,a,3,4,;get,x,,5,6,get x: EOF;put,y,b,7,8,put y: EOF; | valid
+            kv       | f,key,value,start,end,error;put,x,a,1,2,;get,x,a,3,4,;get,x,,5,6,get x: EOF;put,y,b,7,8,put y: EOF;get,x,a,9,10,; | valid
             kv       | f,value,start,end,error;put,a,1,2,;get,a,3,4,;get,,5,6,status 404;put,b,7,8,status 503; | failed-operations
             kv       | f,value,start,end,error;get,,1,2,;put,a,3,4,;get,,5,6,zork;get,a,7,8,;            | valid
             kv       | f,value,start,end,error;get,,1,2,;put,a,3,4,;get,a,5,6,;get,,7,8,zork;            | failed-operations
@@ -160,6 +160,32 @@ final class DoubtsTest {
             mutex    | pid,f,value,start,end;1,acquire,a,1,2;1,release,b,3,4;2,acquire,a,5,6;            | fields
             kv       | f,value,start,end,took;put,a,10,12,2;get,a,20,23,3;put,b,30,32,2;get,b,40,43,3;get,b,50,52,2; | valid
             kv       | f,value,output,start,end;put,a,1,1,2;put,bb,2,3,4;put,c,1,5,6;get,,c,7,8;         | valid
+            kv       | f,value,start,end,error;put,a,1,2,;get,a,3,4,;get,,5,6,404;put,b,7,8,404;         | failed-operations
+            kv       | f,value,start,end,outcome,http;put,a,1,2,ok,200;put,b,3,4,fail,404;put,c,5,6,fail,404;get,a,7,8,ok,200;get,,9,10,fail,404; | failed-operations
+            kv       | f,value,start,end,error;get,,1,2,404;put,a,3,4,;get,a,5,6,;get,,7,8,404;put,b,9,10,404; | failed-operations
+            kv       | f,value,start,end,success;put,a,1,2,true;get,a,3,4,true;get,,5,6,false;put,b,7,8,false; | failed-operations
+            kv       | f,value,start,end,error;put,a,1,2,;get,,3,4,503;get,a,5,6,;put,b,7,8,503;         | valid
+            kv       | f,value,start,end,error;get,,1,2,;put,a,3,4,;get,a,5,6,;get,,7,8,503;put,b,9,10,503; | valid
+            kv       | f,value,start,end,found;put,a,1,2,;get,a,3,4,true;get,a,5,6,false;                | fields
+            kv       | f,value,start,end,found;put,a,1,2,true;get,a,3,4,false;                           | fields
+            kv       | f,value,start,end,found;put,a,1,2,;get,a,3,4,true;get,a,5,6,false;get,a,7,8,true; | fields
+            kv       | f,value,start,end,reply;put,a,1,2,hit;get,a,3,4,hit;get,a,5,6,hit;get,a,7,8,miss; | fields
+            kv       | f,key,value,start,end,path;put,k,a,1,2,slow;get,k,a,3,4,fast;get,k,a,5,6,slow;get,k,a,7,8,fast; | valid
+            kv       | f,value,start,end,late;put,a,1,2,false;get,a,3,4,false;get,a,5,6,false;           | valid
+            kv       | f,value,output,start,end;put,a,,1,2;get,,a,3,4;del,,true,5,6;del,,true,7,8;get,,,9,10; | unused-results
+            kv       | f,value,output,start,end;put,a,,1,2;get,,a,3,4;del,,1,5,6;del,,1,7,8;get,,,9,10;  | unused-results
+            kv       | f,value,output,start,end;put,a,,1,2;get,,a,3,4;del,,1,5,6;del,,1,7,8;del,,0,9,10; | unused-results
+            kv       | f,value,output,start,end;del,,true,1,2;put,a,,3,4;get,,a,5,6;del,,true,7,8;del,,true,9,10;get,,,11,12; | valid
+            kv       | f,value,output,start,end;put,a,204,1,2;get,,a,3,4;del,,204,5,6;del,,204,7,8;get,,,9,10; | valid
+            kv       | f,value,output,start,end;put,1,,1,2;cas,1->2,CONFLICT,3,4;get,,2,5,6;             | unused-results
+            kv       | f,value,output,start,end,outcome;put,1,OK,1,2,ok;cas,1->2,CONFLICT,3,4,ok;get,,2,5,6,ok; | unused-results
+            kv       | f,value,start,end,reply;put,1,1,2,;cas,1->2,3,4,CONFLICT;get,2,5,6,;              | fields
+            kv       | f,value,start,end,outcome,reply;put,1,1,2,ok,;cas,1->2,3,4,ok,CONFLICT;get,2,5,6,ok,; | fields
+            kv       | f,value,start,end,error;put,1,1,2,;cas,1->2,3,4,CONFLICT;get,2,5,6,;              | failed-operations
+            kv       | f,value,output,start,end,outcome;put,1,,1,2,ok;get,,ERR timeout,3,4,ok;get,,1,5,6,ok; | unused-results
+            kv       | f,value,output,start,end,outcome;put,apple,,1,2,ok;get,,appl,3,4,ok;              | invalid
+            kv       | f,value,start,end;put,True,1,2;put,true,3,4;get,True,5,6;                         | fields
+            kv       | f,value,start,end;put,True,1,2;get,true,3,4;                                      | valid
             set-full | f,value,start,end;add,1,1,2;read,"[1,7]",3,4;                                     | tolerated-anomalies
             """)
     void aFileGetsItsVerdictOrItsDoubt(String model, String lines, String expected, @TempDir Path directory)
@@ -238,6 +264,53 @@ final class DoubtsTest {
         }
         Path file = Files.writeString(directory.resolve("history"), rows);
         assertEquals(Validity.UNKNOWN, check(file).validity());
+    }
+
+    /** The writes of each round return a word of their own, and are never read. */
+    private static String withManyRefusals(int words) {
+        StringBuilder rows = new StringBuilder("f,key,value,output,start,end\n");
+        for (int round = 1; round <= 2 * words; round++) {
+            rows.append("put,k,a%d,OK,%<d1,%<d2\nput,k,b%<d,busy-%d,%1$d3,%1$d4\nget,k,,a%1$d,%1$d5,%1$d6\n"
+                    .formatted(round, round % words));
+        }
+        return rows.toString();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 63, 100})
+    void manyWordsThatRepeatConvictNoStore(int words, @TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("history"), withManyRefusals(words));
+        assertEquals(Validity.UNKNOWN, check(file).validity());
+    }
+
+    @Test
+    void manyWordsInSeveralFieldsConvictNoStore(@TempDir Path directory) throws IOException {
+        StringBuilder rows = new StringBuilder("f,value,start,end,c0,c1,c2,c3,c4,c5,c6,c7,c8,c9\n");
+        for (int round = 1; round <= 70; round++) {
+            String words = ",".repeat(round % 10) + "w" + round % 7 + ",".repeat(9 - round % 10);
+            rows.append("put,a%d,%<d1,%<d2%s\nput,b%1$d,%1$d3,%1$d4,%3$s\nget,a%1$d,%1$d5,%1$d6%2$s\n"
+                    .formatted(round, ",".repeat(10), words));
+        }
+        Path file = Files.writeString(directory.resolve("history"), rows);
+        assertEquals(Validity.UNKNOWN, check(file).validity());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 63, 100})
+    void aViolationThatNeedsNoneOfManyWordsIsProven(int words, @TempDir Path directory) throws IOException {
+        String staleRead = "put,s,x1,OK,9001,9002\nput,s,x2,OK,9003,9004\nget,s,,x1,9005,9006\n";
+        Path file = Files.writeString(directory.resolve("history"), withManyRefusals(words) + staleRead);
+        assertEquals(Validity.INVALID, check(file).validity());
+    }
+
+    @Test
+    void versionsThatRepeatOnOtherKeysAcquitNoStore(@TempDir Path directory) throws IOException {
+        StringBuilder rows = new StringBuilder("f,key,value,output,start,end\n");
+        for (int write = 2; write < 400; write++) {
+            rows.append("put,k%d,v%d,%d,%2$d1,%2$d2\n".formatted(write % 2, write, write / 2));
+        }
+        Path file = Files.writeString(directory.resolve("history"), rows + "get,k0,,v2,9001,9002\n");
+        assertEquals(Validity.INVALID, check(file).validity());
     }
 
     @Test

@@ -152,7 +152,7 @@ class CheckFieldsProperties {
             what,value,start,end;put,a,1,2;get,a,3,4                                 |                       | ^0.*from "what"
             f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,gone: 7               |                       | ^2.*key is absent
             f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,gone: 7               | absent=error:gone: 7  | ^1
-            f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,EOF;put,b,7,8,EOF     |                       | ^0
+            f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,EOF;put,b,7,8,EOF;get,a,9,10     |                       | ^0
             f,value,start,end,ok;put,a,1,2,true;get,,5,6,false                       | absent=ok:false       | ^1
             f,value,start,end,hit,err;put,a,1,2;get,a,3,4,true;get,,5,6,false,timeout | absent=hit:false      | ^0
             f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,timeout               | absent=value:         | ^0

@@ -88,6 +88,7 @@ class CheckSpellingProperties {
             f,value,start,end,timed_out;put,a,1,2,no;put,b,3,4,yes;get,a,5,6,no | --field info=timed_out | ^0(?!.*warning)
             f,value,start,end,how;put,a,1,2,undone;get,a,5,6, | --field fail=how:undon | ^2.*matched nothing among 'undone'
             f,value,start,end;put,f,1,2;get,f,5,6 | --field absent=value:false | ^0(?!.*warning)
+            f,key,value,start,end,mode,x\u001by;put,k\u001b[2J,a\u001b[2J\u009b,1,2,m\u001b,;get,k\u001b[2J,,5,6,m\u001b, | -- | ^1[\\P{Cc}\\n]*$
             f,value,start,end;put,a,1,2;get,,5,6 | -- | ^1(?!.*nil-read).*no read returned a value
             f,key,value,start_ms,end_ms,ok;put,c,5,7,8,fail;put,c,6,1,2,ok;get,c,5,10,20,ok;put,c,5,0,0,ok;put,s,8,50,60,ok;put,s,9,70,80,ok;get,s,8,400,410,ok | -- | ^1(?!.*hint).*The read of key s
             f,value,start,end;incr,1,1,2;get,1,5,6 | -- | ^64.*inc, dec.*FUNCTION=FIELD:incr

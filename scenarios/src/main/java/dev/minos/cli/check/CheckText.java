@@ -15,21 +15,23 @@ import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** What was found of a file, as a person reads it. It avoids {@code String.format}, whose locale data is slow to load. */
 public record CheckText(PrintWriter out) {
     private static final int KEYS_NAMED = 5;
     private static final int LONGEST_LINE = 900;
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}]");
 
     public void print(JudgedHistory judged) {
         int others = judged.sources().files().size() - 1;
         String name = judged.file() + (others > 0 ? " and " + count(others, "more file") : "");
         String size = count(judged.operations(), "operation") + ", " + count(judged.keys(), "key");
         boolean isMissing = judged.isOfRun() && !Files.exists(judged.file());
-        out.println(name + ": " + (isMissing ? "no such file" : size + " (" + judged.format() + ")"));
+        printPlain(name + ": " + (isMissing ? "no such file" : size + " (" + judged.format() + ")"));
         for (String note : judged.notes()) {
-            out.println("  note: " + note);
+            printPlain("  note: " + note);
         }
         int width = judged.modes().stream()
                 .mapToInt(m -> name(m.mode()).length())
@@ -41,7 +43,7 @@ public record CheckText(PrintWriter out) {
         if (judged.isOfRun()) {
             RunVerdict verdict = judged.verdict();
             String outcome = verdict.conclusion() == Conclusion.EXPECTED ? "" : verdict.outcome() + ": ";
-            (outcome + verdict.sentence()).lines().forEach(line -> out.println("  " + line.replaceAll("\\p{Cc}", "?")));
+            (outcome + verdict.sentence()).lines().forEach(line -> printPlain("  " + line));
         }
     }
 
@@ -125,10 +127,14 @@ public record CheckText(PrintWriter out) {
         }
     }
 
-    /** Keys and errors can have any length, and invisible characters that reverse the rest of the line. */
-    private void printCut(String text) {
-        String line = text.replaceAll("\\p{Cf}", "?");
-        out.println(line.length() <= LONGEST_LINE ? line : line.substring(0, LONGEST_LINE) + "...");
+    /** Keys and errors can have any length. */
+    private void printCut(String line) {
+        printPlain(line.length() <= LONGEST_LINE ? line : line.substring(0, LONGEST_LINE) + "...");
+    }
+
+    /** A file's words can have characters that control the terminal, or that reverse the rest of the line. */
+    private void printPlain(String line) {
+        out.println(INVISIBLE.matcher(line).replaceAll("?"));
     }
 
     void printWitness(JudgedHistory judged) {
@@ -139,8 +145,8 @@ public record CheckText(PrintWriter out) {
             for (WitnessOrder order : WitnessOrder.of(mode)) {
                 String which = (mode.mode() == null ? "" : mode.mode() + " ")
                         + (order.key() == null ? "" : "key " + order.key());
-                out.println("  order of " + (which.isEmpty() ? "the operations" : which.trim()) + ":");
-                order.lines().forEach(line -> out.println("    " + line));
+                printPlain("  order of " + (which.isEmpty() ? "the operations" : which.trim()) + ":");
+                order.lines().forEach(line -> printPlain("    " + line));
             }
         }
     }

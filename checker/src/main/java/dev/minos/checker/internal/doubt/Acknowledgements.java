@@ -50,10 +50,38 @@ final class Acknowledgements {
     static @Nullable Doubt ofFields(Question question) {
         for (FieldWords field : FieldWords.ofResponses(question.history)) {
             Map<String, BitSet> byWord = field.byWord(question.history, FieldWords.MOST_WORDS);
-            Set<String> usual = byWord.size() < 2 ? Set.of() : field.usual(question);
-            Doubt doubt = byWord.size() < 2 || usual.size() > 1 || field.isContext(question, usual)
+            if (byWord.size() < 2 && !byWord.containsKey("false")) {
+                continue;
+            }
+            Set<String> usual = field.usual(question);
+            if (field.isContext(question, usual)) {
+                continue;
+            }
+            Acknowledgements words = new Acknowledgements(question, field, byWord, usual);
+            Doubt doubt = byWord.size() < 2 || usual.size() > 1 ? null : words.refusal(Doubt.Kind.FIELDS);
+            doubt = doubt == null ? words.ofEchoes(byWord) : doubt;
+            if (doubt != null) {
+                return doubt;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * A query that found nothing may still show a value, such as the one that its client expected. So data vouches only for
+     * the word of most queries, and for one that a key outlives. A flag that is false needs the majority, and a second query.
+     */
+    private @Nullable Doubt ofEchoes(Map<String, BitSet> byWord) {
+        BitSet withData = evidence.where(evidence::returnsData);
+        for (String word : usual) {
+            BitSet ops = HistoryFacts.among(byWord.getOrDefault(word, new BitSet()), withData::get);
+            boolean isOfMost = 2 * ops.cardinality() > withData.cardinality();
+            boolean isVouched = word.equals("false")
+                    ? isOfMost && ops.cardinality() > 1
+                    : isOfMost || word.isEmpty() || evidence.isOutlived(ops);
+            Doubt doubt = isVouched || ops.isEmpty()
                     ? null
-                    : new Acknowledgements(question, field, byWord, usual).refusal(Doubt.Kind.FIELDS);
+                    : new WordReading(question, field, ops, Meaning.ABSENT).ofPass(Doubt.Kind.FIELDS, Meaning.OK);
             if (doubt != null) {
                 return doubt;
             }
@@ -181,8 +209,12 @@ final class Acknowledgements {
             // Go records false for a flag that does not concern a read, so only its true says something.
             return isFlag ? word.equals("true") && usual.contains(word) : usual.contains(word) || isShared;
         }
+        // A single operation does not show that a result is constant.
+        boolean isConstant = isFlag || reading.ops().cardinality() > 1;
         return usual.contains(word)
                 || isShared
-                || (FieldRule.isTrue(word) && reading.as(Meaning.FAIL).check().validity() == Validity.INVALID);
+                || (isConstant
+                        && FieldRule.isTrue(word)
+                        && reading.as(Meaning.FAIL).check().validity() == Validity.INVALID);
     }
 }

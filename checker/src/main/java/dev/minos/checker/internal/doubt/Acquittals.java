@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Searches for meanings of unused words, and for a key, under which a violation disappears. Each step reads one word of
  * the present counterexample in another way. No step weakens an operation that the file or a word acknowledges. One thread.
+ *
+ * <p>The search may have to give up. Then the violation stands only if it remains when every operation with such a word is
+ * indeterminate, which allows all that any of the readings does.
  */
 final class Acquittals {
     private static final int MOST_TRIALS = 64;
@@ -36,6 +39,16 @@ final class Acquittals {
     private final HistoryFacts evidence;
     private final List<WordReading> readings = new ArrayList<>();
     private final Set<Set<WordReading>> tried = new HashSet<>();
+
+    /** Whether some reading stands for several words, which may have different meanings. */
+    private boolean hasMergedWords;
+
+    /**
+     * Readings that put the violation in doubt.
+     *
+     * @param passes false if the search gave up there
+     */
+    private record Lead(List<WordReading> readings, boolean passes) {}
 
     private Acquittals(Question question) {
         this.question = question;
@@ -60,23 +73,26 @@ final class Acquittals {
             boolean areValues = refused.stream().anyMatch(op -> evidence.isWritten(history.result(op)));
             FieldWords output = new FieldWords("output", false, results::word);
             add(output, areValues ? refused : new BitSet(), Meaning.MISMATCH);
-            suppose(results.codes(), Set.of());
+            FieldWords codes = results.codes();
+            hasMergedWords = codes.byWord(history, MOST_TRIALS).isEmpty() && !results.areAllIdentifiers();
+            suppose(hasMergedWords ? codes.withRareWordsMerged(history) : codes, Set.of());
             add(output, areValues ? new BitSet() : refused, Meaning.MISMATCH);
         }
     }
 
     static @Nullable Doubt find(Question question) {
         Acquittals search = new Acquittals(question);
-        List<WordReading> found = search.explain(question.history, question.result, List.of());
-        if (found != null) {
-            return search.ask(found);
+        Lead lead = search.search(question.history, question.result);
+        if (lead != null) {
+            return search.ask(lead);
         }
         for (KeyReadings key : question.ignores(FIELDS) ? List.<KeyReadings>of() : KeyReadings.of(question)) {
-            search.tried.clear();
             History keyed = key.history();
-            List<WordReading> others = search.explain(keyed, question.check(keyed), List.of());
-            if (others != null) {
-                return key.ask(question.result, others.isEmpty() ? Validity.VALID : Validity.UNKNOWN);
+            CheckResult result = question.check(keyed);
+            if (!Question.isRefuted(result)) {
+                return key.ask(question.result, result.validity());
+            } else if (result.validity() == Validity.INVALID && search.search(keyed, result) != null) {
+                return key.ask(question.result, Validity.UNKNOWN);
             }
         }
         return null;
@@ -107,10 +123,16 @@ final class Acquittals {
             boolean isAssumed = ops.stream().allMatch(op -> history.ground(op) == Ground.ASSUMED);
             if (!acknowledges && isAssumed && (hasWrites || hasQueries) && (field.isUnused() || !word.isEmpty())) {
                 add(field, ops, Meaning.INFO);
-            } else if (!isUsual && (hasWrites ? !word.isEmpty() || !acknowledges : !hasQueries)) {
+            } else if (!isUsual
+                    && (hasWrites ? !word.isEmpty() || !acknowledges : !hasQueries || isNoData(field, ops))) {
                 add(field, ops, Meaning.FAIL);
             }
         }
+    }
+
+    /** Whether the word is a result of queries that is unlike every written value, and so may be an error. */
+    private boolean isNoData(FieldWords field, BitSet ops) {
+        return !field.isUnused() && ops.stream().allMatch(evidence::returnsForeignWord);
     }
 
     /** A word that is no fault may say what an operation found. */
@@ -148,10 +170,25 @@ final class Acquittals {
         }
     }
 
-    /** Extends the readings that were {@code made} until the history passes; null if it does not. */
-    private @Nullable List<WordReading> explain(History read, CheckResult result, List<WordReading> made) {
+    /** Null if the violation remains under all readings. */
+    private @Nullable Lead search(History read, CheckResult violation) {
+        tried.clear();
+        Lead lead = explain(read, violation, List.of());
+        if (lead == null && hasMergedWords && !readings.isEmpty()) {
+            lead = new Lead(readings, false);
+        }
+        if (lead == null || lead.passes) {
+            return lead;
+        }
+        History weakest = read.rewritten(
+                columns -> readings.forEach(one -> one.as(Meaning.INFO).apply(columns)));
+        return question.check(weakest).validity() == Validity.INVALID ? null : lead;
+    }
+
+    /** Extends the readings that were {@code made} until the history passes or a limit is reached; null if neither happens. */
+    private @Nullable Lead explain(History read, CheckResult result, List<WordReading> made) {
         if (result.validity() != Validity.INVALID || readings.isEmpty()) {
-            return result.validity() == Validity.VALID ? made : null;
+            return Question.isRefuted(result) ? null : new Lead(made, result.validity() == Validity.VALID);
         }
         BitSet cited = evidence.cited(result);
         for (WordReading next : readings) {
@@ -167,10 +204,12 @@ final class Acquittals {
                             .noneMatch(one -> one.ops().intersects(next.ops())
                                     && one.field().equals(next.field()))
                     && keepsACas(more)
-                    && tried.size() < MOST_TRIALS
                     && tried.add(Set.copyOf(more))) {
+                if (tried.size() > MOST_TRIALS) {
+                    return new Lead(more, false);
+                }
                 History other = next.applyTo(read);
-                List<WordReading> found = explain(other, question.check(other), more);
+                Lead found = explain(other, question.check(other), more);
                 if (found != null) {
                     return found;
                 }
@@ -190,15 +229,17 @@ final class Acquittals {
     }
 
     /** Asks about one word at a time, so that each answer is true or false as a whole. */
-    private Doubt ask(List<WordReading> found) {
-        WordReading first = found.get(0);
-        Validity then = found.size() == 1 ? Validity.VALID : Validity.UNKNOWN;
+    private Doubt ask(Lead lead) {
+        WordReading first = lead.readings.get(0);
+        Validity then = lead.passes && lead.readings.size() == 1 ? Validity.VALID : Validity.UNKNOWN;
         int op = first.shown(question.result);
         boolean isResult =
                 first.field().name().equals("output") && !first.field().isUnused();
         Doubt.Kind kind = isResult ? UNUSED_RESULTS : FIELDS;
-        if (first.meaning() == Meaning.INFO
-                && !isResult
+        boolean dropsResponse = isResult
+                ? first.meaning() == Meaning.FAIL && evidence.role(op) == Role.QUERY
+                : first.meaning() == Meaning.INFO;
+        if (dropsResponse
                 && history.outcome(op) == Outcome.OK
                 && !evidence.has(first.ops(), Role.WRITE)
                 && !first.field().saysTimeout(op)) {

@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Models ignore failed operations, but many tests record a response such as "not found" as an error. An error is a fault if
- * writes share it, or if the history reports absence in another way and a key outlives it. This checks a pass again with
- * every other error as a response.
+ * an update has it beside a stated {@code info}, or if two of three signs agree: writes share it, a key outlives it, and the
+ * history reports absence in another way. A bare {@code fail} needs only the first sign. This checks a pass again with every
+ * other error as a response.
  */
 final class FailedOperations {
     private final Question question;
@@ -109,25 +110,43 @@ final class FailedOperations {
     private void suppose(FieldWords field, BitSet ops) {
         Collection<BitSet> groups = ErrorShapes.groups(history, field, ops, FieldWords.MOST_WORDS);
         BitSet faults = new BitSet();
+        BitSet shared = new BitSet();
         for (BitSet group : groups) {
             String word = field.at(group.nextSetBit(0));
+            BitSet updates = HistoryFacts.among(group, op -> showsFault(op, word));
             if (field.saysTimeout(group.nextSetBit(0))) {
                 faults.or(group);
-            } else if (group.stream().anyMatch(op -> showsFault(op, word))) {
-                faults.or(group);
+            } else if (!updates.isEmpty()) {
+                boolean isSettled = updates.stream()
+                        .anyMatch(op -> isStatedInfo(op) || (word.isEmpty() && history.ground(op) != Ground.FLAG));
+                (isSettled ? faults : shared).or(group);
                 add(field, unacknowledged(group), Meaning.OK);
+            }
+        }
+        BitSet noAbsence = HistoryFacts.among(ops, op -> faults.get(op) || shared.get(op));
+        for (BitSet group : groups) {
+            if (group.intersects(shared) && (evidence.isOutlived(group) || reportsAbsenceOtherwise(group, noAbsence))) {
+                faults.or(group);
             }
         }
         // One fault may name a different node each time.
         BitSet outlived = new BitSet();
         for (BitSet alike : ErrorShapes.groups(history, field, HistoryFacts.among(ops, op -> !faults.get(op)), 1)) {
-            outlived.or(evidence.has(alike, Role.QUERY) && isTransient(alike, faults) ? alike : new BitSet());
+            if (evidence.has(alike, Role.QUERY)
+                    && evidence.isOutlived(alike)
+                    && reportsAbsenceOtherwise(alike, noAbsence)) {
+                outlived.or(alike);
+            }
         }
         for (BitSet group : groups) {
             String word = field.at(group.nextSetBit(0));
             BitSet open = HistoryFacts.among(group, op -> !faults.get(op) && isOpen(history, op) && isTried(op));
+            if (open.stream().allMatch(op -> showsFault(op, word))) {
+                continue;
+            }
             // Without an error, a cas and a read may fail for different reasons.
-            boolean findsNothing = evidence.has(open, Role.QUERY) || evidence.has(open, Role.DELETE);
+            boolean findsNothing =
+                    group.intersects(shared) || evidence.has(open, Role.QUERY) || evidence.has(open, Role.DELETE);
             BitSet mismatches =
                     HistoryFacts.among(open, op -> evidence.role(op) == Role.CAS && (word.isEmpty() || !findsNothing));
             open.andNot(mismatches);
@@ -155,9 +174,12 @@ final class FailedOperations {
     /** An operation without any completion shows nothing about the words of the others. */
     private boolean showsFault(int op, String word) {
         Role role = evidence.role(op);
-        boolean isStatedInfo = history.outcome(op) == Outcome.INFO && !isOpen(history, op);
-        return (role == Role.WRITE || (role != Role.QUERY && isStatedInfo))
+        return (role == Role.WRITE || (role != Role.QUERY && isStatedInfo(op)))
                 && (!word.isEmpty() || history.origin().isOfRows() || history.ended(op) != History.NEVER);
+    }
+
+    private boolean isStatedInfo(int op) {
+        return history.outcome(op) == Outcome.INFO && !isOpen(history, op);
     }
 
     /** The writes among these, if several have the word in place of an outcome and no write was acknowledged. */
@@ -171,36 +193,26 @@ final class FailedOperations {
         return isConstant ? writes : new BitSet();
     }
 
-    /**
-     * Whether the history reports keys that were never written in another way, with nil or another error, and a key is read
-     * again after one of these errors without having been overwritten.
-     */
-    private boolean isTransient(BitSet failed, BitSet faults) {
+    /** Whether the history reports keys that were never written with nil, or with an error that is not among these. */
+    private boolean reportsAbsenceOtherwise(BitSet failed, BitSet noAbsence) {
         BitSet written = new BitSet();
         BitSet deleted = new BitSet();
-        BitSet failing = new BitSet();
         boolean readsNil = false;
         boolean hasOtherError = false;
         boolean isOfNewKey = false;
-        boolean recovers = false;
-        for (int op = 0; op < history.size(); op++) {
+        for (int op = 0; op < history.size() && !readsNil; op++) {
             int key = history.key(op) + 1;
-            boolean isOk = history.outcome(op) == Outcome.OK;
-            boolean isQuery = evidence.role(op) == Role.QUERY;
-            if (failed.get(op)) {
-                failing.set(key);
+            if (failed.get(op) && evidence.role(op) != Role.WRITE) {
                 isOfNewKey |= !written.get(key);
-            } else if (isQuery) {
-                readsNil |= isOk && !deleted.get(key) && evidence.findsNothing(op);
-                hasOtherError |= !written.get(key) && isOpen(history, op) && !faults.get(op);
-                recovers = recovers || (failing.get(key) && evidence.returnsData(op));
+            } else if (evidence.role(op) == Role.QUERY) {
+                readsNil = history.outcome(op) == Outcome.OK && !deleted.get(key) && evidence.findsNothing(op);
+                hasOtherError |= !written.get(key) && isOpen(history, op) && !noAbsence.get(op);
             } else if (history.outcome(op) != Outcome.FAIL) {
                 written.set(key);
                 deleted.set(key, deleted.get(key) || evidence.role(op) == Role.DELETE);
-                failing.set(key, failing.get(key) && !history.f(op).equals(Operation.WRITE));
             }
         }
-        return recovers && (readsNil || (hasOtherError && !isOfNewKey));
+        return readsNil || (hasOtherError && !isOfNewKey);
     }
 
     /** If compare-and-sets are refused in just two ways, one of them may say that the key is absent. */

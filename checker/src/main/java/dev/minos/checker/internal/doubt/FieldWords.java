@@ -7,6 +7,7 @@ import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.OutcomeWords;
 import dev.minos.history.internal.rows.Header;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -63,6 +64,20 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
     /** The same field with one word for every content. */
     FieldWords presence() {
         return new FieldWords(name, isUnused, op -> at(op).isEmpty() ? words.apply(op) : "…");
+    }
+
+    /** The same field with one word for all but the most frequent ones. */
+    FieldWords withRareWordsMerged(History history) {
+        Map<String, Integer> counts = new HashMap<>();
+        for (int op = 0; op < history.size(); op++) {
+            counts.merge(at(op), 1, Integer::sum);
+        }
+        List<String> frequent = counts.keySet().stream()
+                .sorted(Comparator.comparing(counts::get).reversed())
+                .limit(MOST_WORDS)
+                .toList();
+        return new FieldWords(
+                name, isUnused, op -> at(op).isEmpty() || frequent.contains(at(op)) ? words.apply(op) : "…");
     }
 
     /** Whether the word is one that the formats document for an indeterminate outcome. */

@@ -55,7 +55,7 @@ final class FileReadings {
         }
         CheckResult result = question.isViolated() ? other.result : ClientOrders.decide(other);
         boolean reverses = question.isViolated()
-                ? result.validity() == Validity.VALID || (other.isViolated() && Acquittals.find(other) != null)
+                ? !Question.isRefuted(result) || (other.isViolated() && Acquittals.find(other) != null)
                 : result.validity() != Validity.VALID;
         if (!reverses) {
             return null;

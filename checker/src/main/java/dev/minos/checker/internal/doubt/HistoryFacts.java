@@ -12,9 +12,11 @@ import dev.minos.history.Outcome;
 import dev.minos.history.Values;
 import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.format.FieldRule;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -116,8 +118,69 @@ final class HistoryFacts {
                             .noneMatch(
                                     n -> kinds.contains(text.substring(0, n)) || kinds.contains(text.substring(n - 1)));
         }
-        boolean isUnlike = !kinds.contains(kind(text)) && !kind(text).equals("a0");
-        return (isUnlike || text.matches("\\D{2,}")) && !model.values().all().contains(result);
+        boolean isWord = isUnlikeWritten(text) || text.matches("\\D{2,}");
+        return isWord && !model.values().all().contains(result);
+    }
+
+    /** Whether a query returned a word that is no damaged value either, since its characters are of another kind. */
+    boolean returnsForeignWord(int op) {
+        return returnsWord(op)
+                && model != null
+                && !(model.base() instanceof AppendModel)
+                && isUnlikeWritten(FieldRule.text(history.values().get(history.result(op))));
+    }
+
+    private boolean isUnlikeWritten(String text) {
+        return writtenKinds != null
+                && !writtenKinds.contains(kind(text))
+                && !kind(text).equals("a0");
+    }
+
+    /**
+     * Whether a key outlives one of these operations: it was updated before, and a later query returns data that no write
+     * in between explains. So that operation did not find the key lost.
+     */
+    boolean isOutlived(BitSet ops) {
+        // By key, when it got its content, and when the first of these operations after that ended; 0 for neither.
+        int[] updated = new int[history.keys().size() + 1];
+        int[] suspected = new int[updated.length];
+        Set<List<Integer>> indeterminate = new HashSet<>();
+        for (int op = 0; op < history.size(); op++) {
+            int key = history.key(op) + 1;
+            Role role = role(op);
+            if (ops.get(op) && role != Role.WRITE) {
+                boolean isFirst = suspected[key] == 0 && updated[key] > 0 && updated[key] < history.invoked(op);
+                suspected[key] = isFirst && history.ended(op) != History.NEVER ? history.ended(op) : suspected[key];
+            } else if (role == Role.QUERY) {
+                if (suspected[key] > 0
+                        && suspected[key] < history.invoked(op)
+                        && returnsData(op)
+                        && !indeterminate.contains(List.of(key, history.result(op)))) {
+                    return true;
+                }
+            } else if (history.outcome(op) == Outcome.OK) {
+                boolean replaces = history.f(op).equals(Operation.WRITE);
+                if (replaces || updated[key] == 0) {
+                    updated[key] = Math.max(updated[key], history.completed(op));
+                    suspected[key] = 0;
+                }
+            } else if (history.outcome(op) == Outcome.INFO && history.f(op).equals(Operation.WRITE)) {
+                indeterminate.add(List.of(key, history.argument(op)));
+            }
+        }
+        return false;
+    }
+
+    /** Those of the operations that ended before any write or cas of their key began. */
+    BitSet beforeAnyWrite(BitSet ops) {
+        int[] firstWrite = new int[history.keys().size() + 1];
+        Arrays.fill(firstWrite, Integer.MAX_VALUE);
+        for (int op = history.size() - 1; op >= 0; op--) {
+            if ((role(op) == Role.WRITE || role(op) == Role.CAS) && history.outcome(op) != Outcome.FAIL) {
+                firstWrite[history.key(op) + 1] = history.invoked(op);
+            }
+        }
+        return among(ops, op -> history.completed(op) < firstWrite[history.key(op) + 1]);
     }
 
     /** Which of letters, digits, spaces and a sign a text has. */

@@ -21,6 +21,8 @@ final class Question {
 
     private static final int FACTOR = 3;
 
+    private static final CheckResult UNFIT = CheckResult.unknown("the reading does not fit the model");
+
     final History history;
     final CheckOptions options;
     final Doubts.Guarantee guarantee;
@@ -87,9 +89,16 @@ final class Question {
     CheckResult check(History other) {
         try {
             return withStatedResults(check.apply(other, brief()), other, brief());
-        } catch (IllegalArgumentException | OutOfMemoryError unfit) {
-            return CheckResult.unknown(unfit.toString());
+        } catch (IllegalArgumentException unfit) {
+            return UNFIT;
+        } catch (OutOfMemoryError e) {
+            return CheckResult.unknown(e.toString());
         }
+    }
+
+    /** Whether a trial leaves the violation standing. One that reached a limit does not. */
+    static boolean isRefuted(CheckResult trial) {
+        return trial.validity() == Validity.INVALID || trial.equals(UNFIT);
     }
 
     /** Checks a pass again if the fast engines have left out results whose meaning the user has stated. */
@@ -115,8 +124,8 @@ final class Question {
         return withStatedResults(check.apply(other, options), other, options);
     }
 
-    CheckResult check(Model<?> other) {
-        return check.apply(history, brief().withModel(other));
+    CheckResult check(History other, Model<?> model) {
+        return check.apply(other, brief().withModel(model));
     }
 
     /** A doubt about the verdict as read. The other verdict follows if the answer is yes. */

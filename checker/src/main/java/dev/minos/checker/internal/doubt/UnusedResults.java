@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class UnusedResults {
     private static final Set<String> UPDATES =
             Set.of("write delete cas add broadcast inc dec enqueue acquire release".split(" ", -1));
+    private static final String ADVICE = "check them with --model CLASS";
 
     private final Question question;
     private final History history;
@@ -149,7 +150,7 @@ final class UnusedResults {
                 && model.base() instanceof RegisterModel
                 && question.guarantee == Doubts.Guarantee.LINEARIZABILITY;
         CheckResult trial =
-                isTried ? question.check(returning(Objects.requireNonNull(model), returning, history)) : null;
+                isTried ? question.check(history, returning(Objects.requireNonNull(model), returning, history)) : null;
         boolean fits = trial != null && trial.validity() == Validity.VALID;
         BitSet open =
                 HistoryFacts.among(previous, op -> unused.get(op) && !(fits && returning.contains(history.f(op))));
@@ -159,8 +160,51 @@ final class UnusedResults {
         // The words of all writes help to tell an acknowledgement.
         FieldWords field = new FieldWords(
                 "output", false, op -> codes.get(op) && !(fits && returning.contains(history.f(op))) ? word(op) : null);
-        return new Acknowledgements(question, field, field.byWord(history, Integer.MAX_VALUE), Set.of())
-                .refusal(UNUSED_RESULTS);
+        Map<String, BitSet> byWord = field.byWord(history, Integer.MAX_VALUE);
+        Doubt refusal = new Acknowledgements(question, field, byWord, Set.of()).refusal(UNUSED_RESULTS);
+        return refusal == null ? ofDeletes(field, byWord) : refusal;
+    }
+
+    /**
+     * A word of deletes may say that the key existed, unless writes share it or it is given for a key that nothing had written.
+     * Of two words, the other then says that the key was absent.
+     */
+    private @Nullable Doubt ofDeletes(FieldWords field, Map<String, BitSet> byWord) {
+        if (model == null
+                || !(model.base() instanceof RegisterModel register)
+                || question.guarantee != Doubts.Guarantee.LINEARIZABILITY) {
+            return null;
+        }
+        BitSet deletes = evidence.where(op ->
+                evidence.role(op) == HistoryFacts.Role.DELETE && !field.at(op).isEmpty());
+        List<BitSet> words =
+                byWord.values().stream().filter(deletes::intersects).toList();
+        if (deletes.isEmpty() || words.size() > 2) {
+            return null;
+        }
+        WordReading absent = new WordReading(question, field, deletes, WordReading.Meaning.ABSENT);
+        if (words.size() == 1 && absent.check().validity() == Validity.VALID) {
+            return null;
+        }
+        var finding = new ReturningRegister(register, Set.of(Operation.DELETE), true);
+        BitSet ofNewKeys = evidence.beforeAnyWrite(deletes);
+        Doubt doubt = null;
+        for (BitSet existed : words) {
+            if (existed.intersects(ofNewKeys) || evidence.has(existed, HistoryFacts.Role.WRITE)) {
+                continue;
+            }
+            BitSet others = HistoryFacts.among(deletes, op -> !existed.get(op));
+            History read = new WordReading(question, field, others, WordReading.Meaning.ABSENT).applyTo(history);
+            CheckResult trial =
+                    question.check(read, new ConfiguredModel<>(finding, model.values(), model.nilRead(), true));
+            if (trial.validity() == Validity.VALID) {
+                return null;
+            } else if (doubt == null) {
+                String word = Phrases.value(Phrases.shortened(field.at(existed.nextSetBit(0))));
+                doubt = ask("does a delete return " + word + " only if the key existed?", trial);
+            }
+        }
+        return doubt;
     }
 
     /** Returns a write without a value if only such writes have results, and otherwise -1. */
@@ -170,14 +214,15 @@ final class UnusedResults {
     }
 
     private Doubt ask(BitSet open, @Nullable CheckResult trial) {
-        String advice = "check them with --model CLASS";
-        if (trial == null) {
-            int op = open.length() - 1;
-            return UNUSED_RESULTS.ofPass("the model ignores results that repeat, such as that of " + evidence.name(op)
-                    + returned(op) + "; " + advice);
-        }
-        var yes = new Doubt.Answer(advice, trial.validity());
-        String text = "do updates return what the key held before?";
+        int op = open.length() - 1;
+        return trial != null
+                ? ask("do updates return what the key held before?", trial)
+                : UNUSED_RESULTS.ofPass("the model ignores results that repeat, such as that of " + evidence.name(op)
+                        + returned(op) + "; " + ADVICE);
+    }
+
+    private Doubt ask(String text, CheckResult trial) {
+        var yes = new Doubt.Answer(ADVICE, trial.validity());
         return question.ask(UNUSED_RESULTS, text, evidence.cite(trial, this::returned), yes, UNUSED_RESULTS.option());
     }
 
@@ -191,6 +236,10 @@ final class UnusedResults {
 
     private boolean mayBePrevious(int op) {
         return isFlagOfDelete(history, op) ? word(op).equals("false") : evidence.isWritten(history.result(op));
+    }
+
+    boolean areAllIdentifiers() {
+        return !unused.isEmpty() && areIdentifiers(unused);
     }
 
     /** Whether the results rise, or repeat only for the same value, like a hash, without being versions that fall. */

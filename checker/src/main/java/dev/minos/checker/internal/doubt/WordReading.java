@@ -98,9 +98,11 @@ record WordReading(Question question, FieldWords field, BitSet ops, Meaning mean
     }
 
     int shown(CheckResult violation) {
+        BitSet changed = HistoryFacts.among(
+                ops, op -> meaning != Meaning.ABSENT || question.evidence().role(op) != Role.WRITE);
         BitSet cited = question.evidence().cited(violation);
-        cited.and(ops);
-        return cited.isEmpty() ? ops.nextSetBit(0) : cited.length() - 1;
+        cited.and(changed);
+        return cited.isEmpty() ? (changed.isEmpty() ? ops : changed).nextSetBit(0) : cited.length() - 1;
     }
 
     String text(int op) {

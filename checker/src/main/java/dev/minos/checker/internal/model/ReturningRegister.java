@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * A register whose updates return the previous value, as those of a map do. A delete may instead return whether there was one.
  *
  * @param returning the functions that do so
- * @param deleteReturnsFlag whether a delete without a result says nothing, because others return true or false
+ * @param deleteReturnsFlag whether a delete without a result says nothing, because others return false for an absent key, or
+ *     anything else for one that existed
  */
 public record ReturningRegister(RegisterModel register, Set<String> returning, boolean deleteReturnsFlag)
         implements BuiltInModel<Content> {
@@ -40,7 +41,7 @@ public record ReturningRegister(RegisterModel register, Set<String> returning, b
     private boolean fits(@Nullable Object previous, Operation update) {
         Object result = update.result();
         if (deleteReturnsFlag && update.f().equals(Operation.DELETE)) {
-            return result == null || result.equals(previous != null);
+            return result == null || result.equals(false) == (previous == null);
         }
         return Objects.equals(previous, result) || (previous == null && "".equals(result));
     }

@@ -41,7 +41,6 @@ public final class Phrases {
     private static boolean hidesSpace(String text) {
         return text.startsWith(" ")
                 || text.endsWith(" ")
-                || text.chars().anyMatch(Character::isISOControl)
                 || !ValueText.withVisibleSpaces(text).equals(text);
     }
 

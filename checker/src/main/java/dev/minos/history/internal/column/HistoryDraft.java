@@ -41,6 +41,9 @@ public final class HistoryDraft {
 
     public final Set<Trait> traits = EnumSet.noneOf(Trait.class);
 
+    /** What the reading leaves open, so that it cannot support a pass. */
+    public final List<String> unexplained = new ArrayList<>();
+
     /** Of the file that it is read from. */
     public Format format = Format.JSONL;
 

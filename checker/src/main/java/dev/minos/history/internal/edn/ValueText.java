@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Values for messages: as EDN if they come from EDN or JSON cannot express them, otherwise as JSON. */
 public final class ValueText {
-    /** Spaces that look like the usual one, or like none. */
-    private static final Pattern UNUSUAL_SPACE = Pattern.compile("[\\p{Z}\\u200b\\u2060\\ufeff&&[^ ]]");
+    /** Spaces that look like the usual one, or like none, and control characters, which a terminal would obey. */
+    private static final Pattern UNUSUAL_SPACE = Pattern.compile("[\\p{Cc}\\p{Z}\\u200b\\u2060\\ufeff&&[^ ]]");
 
     private ValueText() {}
 
@@ -24,7 +24,7 @@ public final class ValueText {
                         : json(value, new StringBuilder()).toString());
     }
 
-    /** Writes each unusual space as its code. */
+    /** Writes each unusual space or control character as its code. */
     public static String withVisibleSpaces(String text) {
         return UNUSUAL_SPACE
                 .matcher(text)

@@ -34,7 +34,6 @@ final class FieldMapping {
     private final MappedResponses responses;
     private final Keys keys;
     private final EventMapping events;
-    private final List<String> unexplained = new ArrayList<>();
     private final Set<String> seen = new HashSet<>();
     private final Set<String> meanings = new HashSet<>();
 
@@ -72,11 +71,6 @@ final class FieldMapping {
         FieldMapping sample = new FieldMapping(written, keys);
         sample.responses.sample();
         return sample;
-    }
-
-    /** What the rules leave open, so that they cannot support a pass. {@link #finish} finds it. */
-    List<String> unexplained() {
-        return unexplained;
     }
 
     boolean hasRules() {
@@ -274,6 +268,7 @@ final class FieldMapping {
         if (rules.isEmpty()) {
             return;
         }
+        List<String> unexplained = to.unexplained;
         to.traits.add(Trait.ANY_SPELLING);
         if (responses.hasEmptyReads) {
             to.traits.add(Trait.EMPTY_READS);

@@ -67,7 +67,7 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
      * @param shadowed the standard fields whose content a rule replaced with null
      * @param hasIgnoredFields whether the file has fields whose meaning the reader may have missed
      * @param firstLineOutOfOrder the first line whose time contradicts the order of the lines; 0 if none does
-     * @param unexplained what the rules leave open
+     * @param unexplained what the reading leaves open
      * @param hasProcesses false if the file names no process
      */
     public record Report(
@@ -160,7 +160,7 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
                 mapping.shadowed(),
                 read.hasIgnoredFields,
                 read.firstLineOutOfOrder,
-                mapping.unexplained(),
+                draft.unexplained,
                 !draft.traits.contains(Trait.NO_PROCESSES),
                 read.sources);
     }

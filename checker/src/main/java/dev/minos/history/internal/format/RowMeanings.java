@@ -36,6 +36,7 @@ final class RowMeanings {
     private record Name(String written, String standard, boolean isQuery) {}
 
     private final Map<@Nullable String, Name> names = new HashMap<>();
+    private final Map<Object, String> spellings = new HashMap<>();
     private final HistoryDraft to;
     private final Columns columns;
     private final Field marks;
@@ -121,6 +122,9 @@ final class RowMeanings {
         Object key = key(row);
         Object value = value(row, f);
         columns.hasIgnoredFields |= !row.header().ignored().isEmpty() || value instanceof Map;
+        if (isCsv && !f.isQuery && value instanceof Boolean && row.get(Column.VALUE) instanceof String text) {
+            noteSpelling(value, text.strip());
+        }
         boolean isCas = f.standard.equals(Operation.CAS);
         List<?> pair = null;
         if (isCas && row.header().has(Column.EXPECTED)) {
@@ -141,6 +145,15 @@ final class RowMeanings {
         }
         columns.mode.set(op, to.modes.id(row.text(Column.MODE)));
         columns.node.set(op, to.nodes.id(row.text(Column.NODE)));
+    }
+
+    /** An exporting program spells a value in one way, so two spellings among the updates may be two values. */
+    private void noteSpelling(Object value, String text) {
+        String first = spellings.computeIfAbsent(value, unused -> text);
+        if (first.equalsIgnoreCase(text) && !first.equals(text) && to.unexplained.isEmpty()) {
+            to.unexplained.add("both '" + first + "' and '" + text + "' are written, which CSV takes for one value;"
+                    + " if they are two, record the history as JSON");
+        }
     }
 
     /** Fills in the response of an operation. */
