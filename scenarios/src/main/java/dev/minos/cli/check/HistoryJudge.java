@@ -144,10 +144,10 @@ public record HistoryJudge(
         }
         boolean isRun = joined.isEmpty() && !file.equals(HistoryFiles.STANDARD_INPUT) && RecordedRun.isRun(directory);
         HistoryFile source = new HistoryFile(content, reading, isRun ? List.of() : fields, joined);
-        Format format = source.format();
         // A run's workload knows its operations by the names that it gave them.
         HistoryFile.Naming naming = isRun ? HistoryFile.Naming.AS_WRITTEN : naming();
         History history = new GuessingReader(source).read(naming, progress.reading(Files.size(content)));
+        Format format = source.format();
         RecordedRun run = isRun ? new RecordedRun(directory) : null;
         if (run != null && reading.timeUnit() != null) {
             throw new IllegalArgumentException("--time-unit does not apply to a run, whose times are in nanoseconds");

@@ -33,6 +33,7 @@ final class Lookahead implements AutoCloseable {
     private final int threads;
     private final Queue<Future<@Nullable JudgedHistory>> ahead = new ArrayDeque<>();
     private @Nullable ExecutorService pool;
+    private boolean isFirst = true;
     private volatile boolean stopped;
 
     Lookahead(HistoryJudge usual, List<Path> files) {
@@ -53,6 +54,13 @@ final class Lookahead implements AutoCloseable {
     /** The result for the next file; null if the caller must check it. */
     @Nullable
     JudgedHistory next() {
+        if (isFirst) {
+            // Threads that load the same classes at once do not get them from the class archive, which takes far
+            // longer.
+            isFirst = false;
+            files.next();
+            return null;
+        }
         while (!stopped && files.hasNext() && ahead.size() < FILES_PER_THREAD * threads) {
             Path file = files.next();
             pool = pool == null ? Executors.newFixedThreadPool(threads) : pool;

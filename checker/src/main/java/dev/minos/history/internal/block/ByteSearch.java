@@ -43,13 +43,6 @@ public final class ByteSearch {
                 : Arrays.equals(a, aFrom, aFrom + length, b, bFrom, bFrom + length);
     }
 
-    /** How many of a word's bytes, from the first on, are small ASCII letters. */
-    public static int leadingLetters(long word) {
-        long low = word & ~TOPS;
-        long others = (word | ~(low + ONES * (0x80 - 'a')) | (low + ONES * (0x7f - 'z'))) & TOPS;
-        return Long.numberOfTrailingZeros(others) >>> 3;
-    }
-
     /** The first position of an ASCII character in {@code bytes[from, to)}, or {@code to}. */
     public static int indexOf(byte[] bytes, int from, int to, char wanted) {
         int i = from;

@@ -195,7 +195,11 @@ public final class HistoryDraft {
     }
 
     public HistoryDraft fail(int process, @Nullable String error) {
-        int row = close(process, Outcome.FAIL);
+        return end(process, Outcome.FAIL, error);
+    }
+
+    private HistoryDraft end(int process, Outcome outcome, @Nullable String error) {
+        int row = close(process, outcome);
         columns.error.set(row, error == null ? History.NONE : errors.intern(error));
         details(row, columns.completedNanos);
         return this;
@@ -213,10 +217,7 @@ public final class HistoryDraft {
     }
 
     public HistoryDraft info(int process, @Nullable String error) {
-        int row = close(process, Outcome.INFO);
-        columns.error.set(row, error == null ? History.NONE : errors.intern(error));
-        details(row, columns.completedNanos);
-        return this;
+        return end(process, Outcome.INFO, error);
     }
 
     /** The outcome is unknown, but the process goes on, as it may in a table of operations. */

@@ -40,17 +40,6 @@ public final class Edn {
         }
     }
 
-    /** A keyword where {@code name} can be one, else a string. */
-    public static void keyword(String name, StringBuilder out) {
-        boolean fits = !name.isEmpty()
-                && name.chars().allMatch(c -> Character.isLetterOrDigit(c) || "-_.*+!?<>=/".indexOf(c) >= 0);
-        if (fits) {
-            out.append(':').append(name);
-        } else {
-            quote(name, out);
-        }
-    }
-
     private static void many(char open, Collection<?> values, char close, StringBuilder out) {
         out.append(open);
         String separator = "";

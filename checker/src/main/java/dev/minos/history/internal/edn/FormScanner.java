@@ -1,7 +1,6 @@
 package dev.minos.history.internal.edn;
 
 import dev.minos.history.internal.block.ByteCursor;
-import dev.minos.history.internal.block.ByteSearch;
 import dev.minos.history.internal.column.LazySet;
 import dev.minos.history.internal.column.PackedSteps;
 import dev.minos.history.internal.column.StepScanner;
@@ -46,7 +45,6 @@ public class FormScanner extends ByteCursor {
     /** Consumes a keyword, and returns its end. A non-ASCII byte ends it too, and the caller gives up there. */
     protected final int skipKeyword() {
         int i = at + 1;
-        i += i + 8 <= end ? ByteSearch.leadingLetters(ByteSearch.word(bytes, i)) : 0;
         while (i < end && IN_TOKEN[bytes[i] & 0xff]) {
             i++;
         }

@@ -1,9 +1,7 @@
 package dev.minos.history.internal.format;
 
-import dev.minos.history.Outcome;
 import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.edn.Edn;
-import dev.minos.history.internal.rows.Header;
 import dev.minos.history.internal.rows.IsoTime;
 import java.util.List;
 import java.util.Locale;
@@ -59,14 +57,6 @@ public record FieldRule(
     /** What to append to a refusal; empty without a guess. */
     public static String advice(List<String> guess) {
         return guess.isEmpty() ? "" : ". If this guess is right, add " + option(guess);
-    }
-
-    /** The outcome that the rule's word, or the name of its flag, stands for; null if none. */
-    public @Nullable Outcome namedOutcome() {
-        if (content == null || holds(null)) {
-            return null;
-        }
-        return OutcomeWords.of(Header.plain(isFlag() ? field.substring(field.lastIndexOf('.') + 1) : content));
     }
 
     boolean renames() {

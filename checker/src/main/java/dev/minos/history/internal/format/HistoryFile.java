@@ -50,6 +50,9 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
         private SoftReference<@Nullable FileTable> records = new SoftReference<>(null);
         private boolean hadRules;
 
+        /** The format that the latest reading detected. */
+        private volatile @Nullable Format format;
+
         /** Null unless records are kept that a reading with rules, or one without, would get. */
         private @Nullable FileTable get(boolean hasRules) {
             FileTable read = records.get();
@@ -195,7 +198,8 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
 
     /** A file in no known format gets the one in which rules for its fields would read it. */
     public Format format() throws IOException {
-        return options.format() == null ? detect(file).closestFormat() : options.format();
+        Format known = options.format() == null ? kept.format : options.format();
+        return known == null ? detect(file).closestFormat() : known;
     }
 
     /** Jepsen's tests add fields and fail reads freely, but in these formats both may mean anything. */
@@ -263,7 +267,9 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
             if (format == null && !mapping.hasRules()) {
                 throw new HistoryFormatException(file.toString(), 1, content.problem());
             }
-            format = formatFor(format == null ? content.closestFormat() : format, mapping.hasRules());
+            format = format == null ? content.closestFormat() : format;
+            kept.format = format;
+            format = formatFor(format, mapping.hasRules());
             return read(format, in, file.toString(), options.forFile(file), BlockOptions.DEFAULT, mapping, kept);
         } catch (ZipException | EOFException e) {
             throw damaged(file, e);

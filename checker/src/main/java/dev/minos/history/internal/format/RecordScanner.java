@@ -1,13 +1,15 @@
 package dev.minos.history.internal.format;
 
+import dev.minos.history.internal.block.ByteSearch;
 import dev.minos.history.internal.block.ScannedInput;
 import dev.minos.history.internal.edn.FormScanner;
 import dev.minos.history.internal.table.Cells;
 import dev.minos.history.internal.table.Field;
 import dev.minos.history.internal.table.Table;
-import java.util.ArrayList;
-import java.util.List;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fast path for JSON and EDN: puts the fields of a record into a table, if it has the shape that recorders write. Any other
@@ -19,7 +21,13 @@ final class RecordScanner extends FormScanner implements ScannedInput.Scanner {
 
     private final Table table;
     /** The fields that show that a map is no record: the verdict of Jepsen's results, or a list that wraps the history. */
-    private final List<Field> reserved;
+    private final Set<String> reserved;
+
+    /** By position, the fields of the latest records. The next record mostly has the same. */
+    private final @Nullable Name[] latest = new Name[MOST_FIELDS];
+
+    /** A field, and the bytes of its name with the one that ends it. {@code start} has up to eight of them, under a mask. */
+    private record Name(Field field, byte[] spelling, long start, long mask, boolean isReserved) {}
 
     /** Whether a comma must come first, as in an array of JSON. */
     boolean followsComma;
@@ -29,10 +37,7 @@ final class RecordScanner extends FormScanner implements ScannedInput.Scanner {
     RecordScanner(Syntax syntax, Table table) {
         super(syntax);
         this.table = table;
-        reserved = new ArrayList<>();
-        for (String name : json ? JsonHistoryReader.WRAPPERS : Set.of("valid?")) {
-            reserved.add(table.field(name));
-        }
+        reserved = json ? JsonHistoryReader.WRAPPERS : Set.of("valid?");
     }
 
     @Override
@@ -57,17 +62,48 @@ final class RecordScanner extends FormScanner implements ScannedInput.Scanner {
 
     /** Consumes a name and its content; false if either is unusual. */
     private boolean field(int position) {
-        boolean hasName = skipBlanks() == (json ? '"' : ':');
-        int from = at + 1;
-        if (!hasName || (json && !skipString())) {
+        if (skipBlanks() != (json ? '"' : ':')) {
             return false;
         }
-        Field field = table.field(position, bytes, from, json ? at - 1 : skipKeyword());
-        if (json && !take(':')) {
+        Name name = latest[position];
+        if (name == null || !skip(name)) {
+            name = name();
+            latest[position] = name;
+        }
+        if (name == null || (json && !take(':'))) {
             return false;
         }
         int first = skipBlanks();
-        return !(json ? first == '[' && reserved.contains(field) : field == reserved.get(0)) && put(field, first);
+        return !(name.isReserved && (!json || first == '[')) && put(name.field, first);
+    }
+
+    /** Consumes the name if it is next. */
+    private boolean skip(Name name) {
+        int from = at + 1;
+        int length = name.spelling.length;
+        boolean isNext = from + length <= end
+                && (length <= 8 && from + 8 <= end
+                        ? (ByteSearch.word(bytes, from) & name.mask) == name.start
+                        : ByteSearch.equal(name.spelling, 0, bytes, from, length));
+        at += isNext ? length + (json ? 1 : 0) : 0;
+        return isNext;
+    }
+
+    /** Consumes any name; null if it is unusual. */
+    private @Nullable Name name() {
+        int from = at + 1;
+        int to = !json ? skipKeyword() : skipString() ? at - 1 : end;
+        if (to == end) {
+            return null;
+        }
+        String text = new String(bytes, from, to - from, StandardCharsets.ISO_8859_1);
+        int known = Math.min(8, to + 1 - from);
+        return new Name(
+                table.field(text),
+                Arrays.copyOfRange(bytes, from, to + 1),
+                ByteSearch.word(bytes, from, known),
+                -1L >>> 64 - 8 * known,
+                reserved.contains(text));
     }
 
     private boolean put(Field field, int first) {

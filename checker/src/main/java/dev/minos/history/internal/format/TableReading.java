@@ -15,13 +15,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reading of a table: applies the rules of {@code --field}, and turns the rows or events into operations. One thread.
+ * One reading of a table: applies the rules of {@code --field}, and turns the rows or events into operations. One caller.
  *
  * <p>Events that need no sorting can become operations batch by batch. So a large file of them is not kept, which would double
- * the memory, unless it has fields about which a doubt will ask.
+ * the memory, unless it has fields about which a doubt will ask. A second thread interprets each batch while the
+ * syntax fills the next.
  */
 final class TableReading {
     private static final int RECORDS_ALWAYS_KEPT = 1 << 15;
@@ -36,6 +39,9 @@ final class TableReading {
     private @Nullable Boolean isOfRows;
     /** How many records have become operations and left the table. */
     private int streamed;
+
+    /** The work on the latest batch, which owns {@link #mapping} and {@link #events} until it is done. */
+    private CompletableFuture<?> interpreting = CompletableFuture.completedFuture(null);
 
     TableReading(Format format, ReadOptions options, FieldMapping mapping, boolean isJoined) {
         this.format = format;
@@ -56,11 +62,24 @@ final class TableReading {
                 return;
             }
         }
+        Table batch = table.takeRecords();
+        int first = streamed;
+        streamed += batch.size();
+        awaitBatch();
+        interpreting = CompletableFuture.runAsync(
+                () -> addEvents(batch, first), task -> new Thread(task, "minos-reader").start());
+    }
+
+    /** Throws what the latest batch threw, once. */
+    private void awaitBatch() {
         try {
-            addEvents(table);
-        } finally {
-            streamed += table.size();
-            table.clear(); // After a refusal too, so that no event is added twice.
+            interpreting.join();
+        } catch (CompletionException e) {
+            interpreting = CompletableFuture.completedFuture(null);
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
     }
 
@@ -85,11 +104,11 @@ final class TableReading {
         return isOfRows;
     }
 
-    private void addEvents(Table table) {
+    private void addEvents(Table table, int first) {
         EventRecords records = new EventRecords(mapping.apply(table), format);
         for (int record = 0; record < table.size(); record++) {
             JepsenEvents.Raw raw = records.get(record);
-            raw.record = streamed + record;
+            raw.record = first + record;
             requireType(raw.type, raw.line);
             events.add(raw);
         }
@@ -104,11 +123,12 @@ final class TableReading {
 
     /** Turns the records that are left into a history; refuses them with a {@link BadInput}. */
     HistoryDraft finish(FileTable read) throws HistoryFormatException {
+        awaitBatch();
         Table table = read.table();
         isOfRows = read.files().isEmpty() ? Boolean.FALSE : isOfRows;
         boolean isSorted = isJoined || mapping.has("order");
         if (!isSorted && !isOfRows(table)) {
-            addEvents(table); // A mistake in an event is reported before a later one in the syntax.
+            addEvents(table, streamed); // A mistake in an event is reported before a later one in the syntax.
         }
         if (read.refusal() != null) {
             throw read.refusal();

@@ -49,8 +49,10 @@ public final class Cells {
     /** Parses a form again; null for CSV. */
     private final @Nullable FormScanner forms;
 
+    private final ByteCursor.@Nullable Syntax syntax;
+
     private @Nullable Object[] words = new Object[2 * FIRST_WORD];
-    private byte[][] spellings = new byte[words.length][];
+    private byte[][] spellings = {};
     private int wordCount = FIRST_WORD;
     /** The codes of the words, by the {@link #key} of their spellings. */
     private LongIntMap spelled = new LongIntMap();
@@ -61,7 +63,7 @@ public final class Cells {
     private long[][] entries = new long[1][];
 
     private int entryCount;
-    private final List<Object> held = new ArrayList<>();
+    private List<Object> held = new ArrayList<>();
     private int page;
     private int filled = PAGE;
 
@@ -72,6 +74,7 @@ public final class Cells {
 
     /** Without a syntax, the cells are those of CSV: texts, among which digits are a number. */
     public Cells(ByteCursor.@Nullable Syntax syntax) {
+        this.syntax = syntax;
         forms = syntax == null ? null : new FormScanner(syntax);
     }
 
@@ -148,6 +151,7 @@ public final class Cells {
         }
         code = addWord(parsed == null ? parse(kind, bytes, from, to) : parsed, to - from);
         if (key < 0) {
+            spellings = code < spellings.length ? spellings : Arrays.copyOf(spellings, words.length);
             spellings[code] = Arrays.copyOfRange(bytes, from, to);
         }
         spelled.put(key, code);
@@ -175,7 +179,6 @@ public final class Cells {
     private int addWord(@Nullable Object content, int length) {
         if (wordCount == words.length) {
             words = Arrays.copyOf(words, 2 * wordCount);
-            spellings = Arrays.copyOf(spellings, words.length);
         }
         wordBytes += BYTES_OF_A_WORD + length;
         words[wordCount] = content;
@@ -226,7 +229,7 @@ public final class Cells {
         int number = entryCount >>> ENTRY_BITS;
         if ((entryCount & ENTRY_MASK) == 0) {
             entries = number < entries.length ? entries : Arrays.copyOf(entries, 2 * number);
-            entries[number] = entries[number] == null ? new long[1 << ENTRY_BITS] : entries[number];
+            entries[number] = new long[1 << ENTRY_BITS];
         }
         entries[number][entryCount & ENTRY_MASK] = entry;
         return ~Math.addExact(FIRST_ENTRY, entryCount++);
@@ -237,11 +240,20 @@ public final class Cells {
         return entries[position >>> ENTRY_BITS][position & ENTRY_MASK];
     }
 
-    void clearEntries() {
-        held.clear();
+    /** Moves the entries to a dictionary that has the same words, and that another thread may use. */
+    Cells takeEntries() {
+        Cells taken = new Cells(syntax);
+        taken.words = Arrays.copyOf(words, wordCount + 1);
+        taken.wordCount = wordCount;
+        taken.entries = entries;
+        taken.entryCount = entryCount;
+        taken.held = held;
+        entries = new long[1][];
+        held = new ArrayList<>();
         entryCount = 0;
         entryBytes = 0;
         filled = PAGE;
+        return taken;
     }
 
     void clearWords() {

@@ -149,13 +149,14 @@ public final class Field {
         return may;
     }
 
-    /** Keeps the first page, which the next records need. */
-    void clear() {
+    /** Moves all cells to a field of another dictionary. */
+    Field moveTo(Cells other) {
+        Field moved = new Field(other);
+        moved.pages = pages;
+        moved.isOwn = isOwn;
+        pages = new int[0][];
+        isOwn = new boolean[0];
         latestPage = -1;
-        pages = Arrays.copyOf(pages, Math.min(1, pages.length));
-        isOwn = Arrays.copyOf(isOwn, pages.length);
-        if (pages.length > 0 && isOwn[0]) {
-            Arrays.fill(pages[0], Cells.MISSING);
-        }
+        return moved;
     }
 }

@@ -1,12 +1,9 @@
 package dev.minos.history.internal.table;
 
-import dev.minos.history.internal.block.ByteSearch;
 import dev.minos.history.internal.edn.Edn;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.Limits;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,11 +28,6 @@ public final class Table {
 
     private int size;
     private long linesBefore;
-
-    /** By position, the fields of the latest records and their names. The next record mostly has the same. */
-    private Field[] latest = {};
-
-    private byte[][] latestNames = {};
 
     private Runnable afterBatch = () -> {};
     private long endOfBatch = BYTES_PER_BATCH;
@@ -80,20 +72,6 @@ public final class Table {
         return field;
     }
 
-    /** The field whose name is these ASCII bytes, and which stands at this position in its record. */
-    public Field field(int position, byte[] bytes, int from, int to) {
-        byte[] name = position < latest.length ? latestNames[position] : null;
-        if (name == null || name.length != to - from || !ByteSearch.equal(name, 0, bytes, from, name.length)) {
-            if (position >= latest.length) {
-                latest = Arrays.copyOf(latest, position + 1);
-                latestNames = Arrays.copyOf(latestNames, position + 1);
-            }
-            latestNames[position] = Arrays.copyOfRange(bytes, from, to);
-            latest[position] = field(new String(bytes, from, to - from, StandardCharsets.ISO_8859_1));
-        }
-        return latest[position];
-    }
-
     public void put(String name, Field field) {
         fields.put(name, field);
     }
@@ -113,12 +91,6 @@ public final class Table {
             });
         }
         return contents;
-    }
-
-    public Distinct distinct(String name) {
-        synchronized (cells) {
-            return new Distinct(field(name), size);
-        }
     }
 
     /** Completes the record whose fields have been put. */
@@ -153,7 +125,7 @@ public final class Table {
         linesBefore = line;
     }
 
-    /** The action runs whenever some thousand records or a megabyte have been added. It may {@link #clear} the table. */
+    /** The action runs whenever some thousand records or a megabyte have been added. It may {@linkplain #takeRecords take} them. */
     public void afterEachBatch(Runnable action) {
         afterBatch = action;
     }
@@ -163,18 +135,21 @@ public final class Table {
         return cells.wordBytes + cells.entryBytes;
     }
 
-    /** Removes all records. The words stay while they are few. */
-    public void clear() {
+    /** Moves all records to a table that another thread may use. The words also stay here while they are few. */
+    public Table takeRecords() {
         boolean isCrowded = cells.wordBytes > BYTES_PER_BATCH;
-        for (Field field : fields.values()) {
-            field.clear();
+        Cells taken = cells.takeEntries();
+        Table batch = new Table(taken, lines.moveTo(taken));
+        fields.forEach((name, field) -> {
+            batch.put(name, field.moveTo(taken));
             field.wordBytes = isCrowded ? 0 : field.wordBytes;
-        }
-        cells.clearEntries();
+        });
         if (isCrowded) {
             cells.clearWords();
         }
+        batch.size = size;
         size = 0;
+        return batch;
     }
 
     /** A table of the first records that may be changed, and takes memory only where it is. */
@@ -185,12 +160,7 @@ public final class Table {
         return copy;
     }
 
-    /** A copy in which the maps and lists that {@code opens} accepts are replaced by fields such as {@code in.key}. */
-    public Table flattened(BiPredicate<String, Object> opens) {
-        return flattened(names(), opens);
-    }
-
-    /** A copy in which only the named fields are {@linkplain #flattened(BiPredicate) opened}. */
+    /** A copy in which the named maps and lists that {@code opens} accepts are replaced by fields such as {@code in.key}. */
     public Table flattened(Collection<String> names, BiPredicate<String, Object> opens) {
         Table flat = copy(size);
         synchronized (cells) {

@@ -24,18 +24,6 @@ class ByteSearchTest {
     }
 
     @Test
-    void onlySmallLettersLead() {
-        for (int at = 0; at < 8; at++) {
-            for (int value = 0; value < 256; value++) {
-                byte[] bytes = {'a', 'z', 'm', 'a', 'z', 'z', 'a', 'q'};
-                bytes[at] = (byte) value;
-                assertEquals(
-                        value >= 'a' && value <= 'z' ? 8 : at, ByteSearch.leadingLetters(ByteSearch.word(bytes, 0)));
-            }
-        }
-    }
-
-    @Test
     void rangesAreComparedInFullAndNoFurther() {
         for (int length = 0; length < 20; length++) {
             byte[] exact = new byte[length];

@@ -7,7 +7,7 @@ import dev.minos.history.History;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.column.Ground;
 import dev.minos.history.internal.format.HistoryFile.Naming;
-import dev.minos.history.internal.table.Distinct;
+import dev.minos.history.internal.table.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,10 +70,22 @@ class KeptTableTest extends HistoryFileFixture {
     void manyStandardEventsHaveATableWhenItIsAskedFor() throws IOException {
         HistoryFile source = source(events(20_000, ""));
         History history = read(source);
-        Distinct values = source.table().distinct("value");
-        assertEquals(20_000, values.size());
-        assertEquals(19_999L, values.content(values.at(history.endedRecord(19_999))));
-        assertEquals(2, values.count(19_999));
+        Table table = source.table();
+        assertEquals(40_000, table.size());
+        assertEquals(19_999L, table.field("value").get(history.endedRecord(19_999)));
+    }
+
+    @Test
+    void batchesOfEventsKeepTheirValuesAndTheirFirstMistake() throws IOException {
+        String many = events(40_000, "").replaceAll(":value (\\d+)", ":value \"a value that is no word: $1\"");
+        History history = read(many);
+        for (int op = 0; op < 40_000; op++) {
+            assertEquals("a value that is no word: " + op, history.operation(op).argument());
+        }
+        String mistake = "{:process 9, :type :ok, :f :write}\n";
+        for (int later : List.of(0, 2_500, 20_000)) {
+            assertRefused(many + mistake + events(later, "") + "{:process", 80_001, "no open invocation");
+        }
     }
 
     @Test
@@ -109,12 +121,12 @@ class KeptTableTest extends HistoryFileFixture {
     void anOperationKnowsItsRecord() throws IOException {
         HistoryFile source = source(ROWS);
         History history = read(source);
-        Distinct shards = source.table().distinct("shard");
+        Table table = source.table();
         assertEquals(
                 List.of("a", "a", "b"),
                 IntStream.range(0, 3)
-                        .mapToObj(op -> shards.text(shards.at(history.invokedRecord(op))))
+                        .mapToObj(op -> table.field("shard").get(history.invokedRecord(op)))
                         .toList());
-        assertEquals(-1, source.table().distinct("error").at(history.endedRecord(0)));
+        assertEquals("", FieldRule.text(table.field("error").get(history.endedRecord(0))));
     }
 }

@@ -58,7 +58,7 @@ public final class EdnWriter implements EventOrder.Visitor {
         String error = history.error(i);
         if (error != null) {
             line.append(", :error ");
-            Edn.keyword(error, line);
+            keyword(error, line);
         }
         if (history.actual(i) != History.NONE) {
             line.append(", :actual ");
@@ -73,7 +73,7 @@ public final class EdnWriter implements EventOrder.Visitor {
     @Override
     public void event(Event event) throws IOException {
         StringBuilder process = new StringBuilder();
-        Edn.keyword(event.process(), process);
+        keyword(event.process(), process);
         begin(event.index(), event.timeNanos(), event.type(), process.toString(), event.f());
         line.append(", :value ");
         Edn.print(event.value(), line);
@@ -89,7 +89,7 @@ public final class EdnWriter implements EventOrder.Visitor {
                 .append(", :process ")
                 .append(process)
                 .append(", :f ");
-        Edn.keyword(f, line);
+        keyword(f, line);
     }
 
     private void end(int i) throws IOException {
@@ -121,5 +121,12 @@ public final class EdnWriter implements EventOrder.Visitor {
         return history.expected(i) == History.NONE
                 ? argument
                 : Arrays.asList(history.values().get(history.expected(i)), argument);
+    }
+
+    /** A keyword where {@code name} can be one, else a string. */
+    private static void keyword(String name, StringBuilder out) {
+        boolean fits = !name.isEmpty()
+                && name.chars().allMatch(c -> Character.isLetterOrDigit(c) || "-_.*+!?<>=/".indexOf(c) >= 0);
+        out.append(fits ? ":" + name : Edn.print(name));
     }
 }
