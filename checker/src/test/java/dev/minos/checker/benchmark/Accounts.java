@@ -12,12 +12,14 @@ final class Accounts implements SimulatedObject {
     private static final Keyword TO = new Keyword("to");
     private static final Keyword AMOUNT = new Keyword("amount");
     private static final int ACCOUNTS = 8;
+    private static final long BALANCE = 100_000;
+    static final long TOTAL = ACCOUNTS * BALANCE;
 
     private final Map<Object, Long> balances = new LinkedHashMap<>();
 
     Accounts() {
         for (long account = 0; account < ACCOUNTS; account++) {
-            balances.put(account, 100_000L);
+            balances.put(account, BALANCE);
         }
     }
 

@@ -151,6 +151,9 @@ public final class CheckBenchmark {
         try {
             List<String> command = new ArrayList<>(List.of(
                     option("--launcher"), "check", "--model", cell.workload().model()));
+            if (cell.workload().model().equals("bank")) {
+                command.add("--total=" + Accounts.TOTAL); // A transfer may precede the first read.
+            }
             command.addAll(cell.layout().write(history(cell, size), directory));
             List<Measurement> all = new ArrayList<>();
             while (all.size() < runs) {

@@ -89,6 +89,7 @@ public final class SampleHistories {
                 STALE_READ.replace("null", "1"),
                 REPEATED_VALUES.replace("LAST", "1"),
                 REPEATED_VALUES.replace("LAST", "2"),
+                REPEATED_VALUES.replace(":ok :read LAST", ":fail :read :timed-out"),
                 LOST_APPEND,
                 WRITE_SKEW,
                 BLIND_WRITES,

@@ -83,14 +83,14 @@ public final class TextInput {
 
     @SuppressWarnings("deprecation") // A user's build may bring a Commons IO that has no builders.
     private static InputStream asUtf8(InputStream bytes) throws IOException {
-        // Loading the classes of Commons IO takes a twentieth of a short check, and no mark begins with an visible
-        // ASCII character.
+        // Loading the classes of Commons IO takes a twentieth of a short check, and no mark begins with
+        // a visible ASCII character.
         PushbackInputStream source = new PushbackInputStream(bytes);
         int first = source.read();
         if (first >= 0) {
             source.unread(first);
         }
-        if (first > 0 && first < 0x80) {
+        if (first != 0 && first < 0x80) {
             return source;
         }
         BOMInputStream in = new BOMInputStream(
