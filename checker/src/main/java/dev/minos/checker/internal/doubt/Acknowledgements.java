@@ -69,16 +69,18 @@ final class Acknowledgements {
 
     /**
      * A query that found nothing may still show a value, such as the one that its client expected. So data vouches only for
-     * the word of most queries, and for one that a key outlives. A flag that is false needs the majority, and a second query.
+     * the word of most queries, one beside a stated outcome, and one that a key outlives. A flag that is false needs the
+     * majority, and a second query.
      */
     private @Nullable Doubt ofEchoes(Map<String, BitSet> byWord) {
         BitSet withData = evidence.where(evidence::returnsData);
         for (String word : usual) {
             BitSet ops = HistoryFacts.among(byWord.getOrDefault(word, new BitSet()), withData::get);
             boolean isOfMost = 2 * ops.cardinality() > withData.cardinality();
+            boolean isStated = ops.stream().allMatch(op -> history.ground(op) != Ground.ASSUMED);
             boolean isVouched = word.equals("false")
                     ? isOfMost && ops.cardinality() > 1
-                    : isOfMost || word.isEmpty() || evidence.isOutlived(ops);
+                    : isOfMost || word.isEmpty() || isStated || evidence.isOutlived(ops);
             Doubt doubt = isVouched || ops.isEmpty()
                     ? null
                     : new WordReading(question, field, ops, Meaning.ABSENT).ofPass(Doubt.Kind.FIELDS, Meaning.OK);

@@ -132,9 +132,7 @@ final class FailedOperations {
         // One fault may name a different node each time.
         BitSet outlived = new BitSet();
         for (BitSet alike : ErrorShapes.groups(history, field, HistoryFacts.among(ops, op -> !faults.get(op)), 1)) {
-            if (evidence.has(alike, Role.QUERY)
-                    && evidence.isOutlived(alike)
-                    && reportsAbsenceOtherwise(alike, noAbsence)) {
+            if (evidence.has(alike, Role.QUERY) && isReadAgain(alike) && reportsAbsenceOtherwise(alike, noAbsence)) {
                 outlived.or(alike);
             }
         }
@@ -191,6 +189,25 @@ final class FailedOperations {
                 && IntStream.range(0, history.size())
                         .noneMatch(op -> history.outcome(op) == Outcome.OK && evidence.role(op) == Role.WRITE);
         return isConstant ? writes : new BitSet();
+    }
+
+    /**
+     * Whether a key returns data after one of these failures, and no write began in between. Unlike {@link
+     * HistoryFacts#isOutlived}, this allows writes that overlap the failure, which a busy key always has.
+     */
+    private boolean isReadAgain(BitSet failed) {
+        BitSet failing = new BitSet();
+        for (int op = 0; op < history.size(); op++) {
+            int key = history.key(op) + 1;
+            if (failed.get(op)) {
+                failing.set(key);
+            } else if (failing.get(key) && evidence.returnsData(op)) {
+                return true;
+            } else if (history.outcome(op) != Outcome.FAIL && history.f(op).equals(Operation.WRITE)) {
+                failing.clear(key);
+            }
+        }
+        return false;
     }
 
     /** Whether the history reports keys that were never written with nil, or with an error that is not among these. */
