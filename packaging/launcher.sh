@@ -147,13 +147,25 @@ make_archives() {
   esac
 }
 
-# tune_check ARGUMENT...: most checks are over before the optimizing compiler has paid for itself and for the counters that it
-# needs, so it runs only if the user expects a long search. Even then it gets only the engines, later than usual and with less
-# profiling. It gives up at once on a method whose node limit is 0; the last pattern that matches counts.
+# suits_quick_compiler ARGUMENT...: whether the arguments name only regular files of at most 64 kB or at least 4 MB.
+suits_quick_compiler() {
+  local word paths=()
+  for word in "$@"; do
+    if [[ $word == - ]]; then return 1; fi
+    if [[ $word != /* ]]; then word=./$word; fi
+    if [[ -e $word ]]; then paths+=("$word"); fi
+  done
+  ((${#paths[@]} == 0)) || [[ -z $(exec find -H "${paths[@]}" ! -type d \( ! -type f -o -size +125 -size -7812 \) 2>/dev/null) ]]
+}
+
+# tune_check ARGUMENT...: a long search takes about 1.4 times as long without the optimizing compiler, but its counters cost a fifth
+# of a short check, or of reading a large file. So those do without it, unless the user expects a long search. It gets only the
+# engines, later than usual and with less profiling. It gives up at once on a method whose node limit is 0; the last pattern that
+# matches counts.
 tune_check() {
   local limit=-XX:CompileCommand=MaxNodeLimit
   options+=(-Xmn32m) # It saves a fifth of the memory.
-  if [[ ! " $*" =~ \ --(timeout|exhaustive|engine) ]]; then
+  if [[ ! " $*" =~ \ --(timeout|exhaustive|engine) ]] && suits_quick_compiler "$@"; then
     options+=(-XX:TieredStopAtLevel=1)
     return
   fi
