@@ -123,6 +123,13 @@ final class LauncherIT {
 
         assertSaid(0, "Main]", said);
         assertFalse(said.text().contains("TieredStopAtLevel"), said.text());
+
+        for (int bytes : new int[] {1_000, 100_000, 5_000_000}) {
+            Path history = Files.write(root.resolve("sized history.edn"), new byte[bytes]);
+            String text =
+                    mac.run(ARCHIVE, Map.of(), "check", history.toString()).text();
+            assertEquals(bytes != 100_000, text.contains("TieredStopAtLevel"), text);
+        }
     }
 
     @Test
