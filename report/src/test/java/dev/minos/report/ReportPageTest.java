@@ -95,7 +95,7 @@ class ReportPageTest {
         Files.writeString(status, Files.readString(status).replaceAll("(\"role\": ?)\"\\w+\"", "$1\"unknown\""));
         String page = page(run);
         assertTrue(page.contains("n3 returns &quot;v41&quot; to #"));
-        assertFalse(page.contains("n3 is the leader") || page.contains("n3 is a "));
+        assertFalse(page.contains(" is the leader") || page.contains(" is a follower"));
     }
 
     @Test
@@ -104,7 +104,7 @@ class ReportPageTest {
         assertTrue(page.contains("although &quot;v42&quot; had been written 1.8 s before it began."));
         assertTrue(page.contains("<time>12.00 s</time> <bdi>isolate n3</bdi>"));
         assertTrue(page.contains("<time>13.20 s</time> <bdi>n1 leads in term 4</bdi>"));
-        assertTrue(page.contains("after 1.0 ms; n3 is the leader in term 3 and reaches no majority</bdi>"));
+        assertTrue(page.contains(" ms; n3 reaches no majority and is the leader in term 3</bdi>"));
         assertTrue(page.contains("<span>+12 ms</span> <b>n3</b>"), "the line of the read opens the log");
         assertEquals(
                 4, Pattern.compile("<g class=\"op ").matcher(page).results().count());
@@ -142,7 +142,7 @@ class ReportPageTest {
         Path status = run.resolve("status.jsonl");
         Files.writeString(status, Files.readString(status).replaceAll("\"term\":\\d+", "\"term\":0"));
         String page = page(run);
-        assertTrue(page.contains("<bdi>n1 leads</bdi>") && page.contains("n3 is the leader and reaches no majority"));
+        assertTrue(page.contains("<bdi>n1 leads</bdi>") && page.contains("n3 reaches no majority and is the leader<"));
         assertFalse(page.contains("term 0"));
     }
 

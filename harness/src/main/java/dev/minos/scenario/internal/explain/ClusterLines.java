@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells what a run's timeline says about its faults and its nodes. */
 record ClusterLines(Timeline timeline) {
+    private static final long SLOW_INJECTION_NANOS = 50_000_000;
+
     /** Returns which nodes last reported that they lead, and which faults are active at this moment. */
     String state(long nanos) {
         String leaders = timeline.statusesAt(nanos).values().stream()
@@ -40,7 +42,7 @@ record ClusterLines(Timeline timeline) {
         List<Line> lines = new ArrayList<>();
         for (FaultSpan fault : timeline.faults()) {
             if (fault.tookEffect()) {
-                lines.add(new Line(fault.fromNanos(), DiskFaults.text(fault)));
+                lines.add(new Line(fault.fromNanos(), DiskFaults.text(fault) + completion(fault)));
             }
             if (fault.wasActive()
                     && fault.log().phase() == FaultLog.Phase.HEALED
@@ -57,6 +59,12 @@ record ClusterLines(Timeline timeline) {
         addStatuses(lines, write);
         lines.sort(Comparator.comparingLong(Line::nanos));
         return lines;
+    }
+
+    /** Returns a clause if the injection took long, because its effect may then follow the next lines. */
+    private static String completion(FaultSpan fault) {
+        long nanos = fault.certain().fromNanos();
+        return nanos - fault.fromNanos() < SLOW_INJECTION_NANOS ? "" : "; in effect by " + new Line(nanos, "").time();
     }
 
     private void addStatuses(List<Line> lines, @Nullable Operation write) {

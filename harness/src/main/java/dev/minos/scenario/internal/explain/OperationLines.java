@@ -62,16 +62,16 @@ record OperationLines(Timeline timeline) {
     /** Returns the role that the node reported around the operation, and whether it certainly lacked a majority. */
     private String circumstances(String node, Operation operation) {
         List<String> facts = new ArrayList<>();
-        timeline.tracks().stream()
-                .filter(track -> track.node().equals(node))
-                .map(track -> track.during(operation.invokedNanos(), operation.completedNanos()))
-                .filter(roles -> !roles.isEmpty())
-                .forEach(roles -> facts.add("is " + roles));
         if (timeline.topologyDuring(operation.invokedNanos(), operation.completedNanos())
                 .withoutMajority()
                 .contains(node)) {
             facts.add("reaches no majority");
         }
+        timeline.tracks().stream()
+                .filter(track -> track.node().equals(node))
+                .map(track -> track.during(operation.invokedNanos(), operation.completedNanos()))
+                .filter(roles -> !roles.isEmpty())
+                .forEach(roles -> facts.add("is " + roles));
         return facts.isEmpty() ? "" : "; " + node + " " + String.join(" and ", facts);
     }
 

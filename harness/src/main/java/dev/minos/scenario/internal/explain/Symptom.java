@@ -57,14 +57,17 @@ record Symptom(
 
     private static Symptom ofAnomaly(RecordedRun run, FailureKind kind) throws IOException {
         ModeResult mode = run.verdict().mode(String.valueOf(kind.mode()));
-        if (mode == null || mode.anomalies().isEmpty()) {
+        if (mode == null) {
             return ofOutage(run, kind);
         }
-        Anomaly anomaly = mode.anomalies().stream()
-                .filter(one -> kind.covers(mode, one))
+        List<Integer> indexes = new ArrayList<>(mode.anomalies().stream()
+                .sorted(Comparator.comparing(anomaly -> !kind.covers(mode, anomaly)))
+                .map(Anomaly::operations)
                 .findFirst()
-                .orElse(mode.anomalies().get(0));
-        List<Integer> indexes = new ArrayList<>(anomaly.operations());
+                .or(() -> mode.violations().stream()
+                        .map(ModeResult.Violation::operations)
+                        .findFirst())
+                .orElse(List.of()));
         indexes.removeIf(index ->
                 mode.violations().stream().anyMatch(one -> one.roleTypes().get(index) == Counterexample.Role.SETUP));
         List<Operation> cited = AnomalyText.cited(ViolationText.history(run), indexes);
