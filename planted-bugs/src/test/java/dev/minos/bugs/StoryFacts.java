@@ -77,7 +77,7 @@ final class StoryFacts {
                         text,
                         "(n\\d) leads in term (\\d+)(?:; it was (down|cut off from n\\d) during #(\\d+))?",
                         line -> leader(nanos, line))
-                || ifIs(text, "(n\\d) reports term (\\d+) after term (\\d+)", line -> lowerTerm(nanos, line))
+                || ifIs(text, "(n\\d): (.*); at (\\S+) s it had reported: (.*)", line -> twoStatuses(nanos, line))
                 || ifIs(
                         text,
                         "end of (.*)",
@@ -106,7 +106,7 @@ final class StoryFacts {
                         text,
                         "since (\\S+) s, (\\d+) of (\\d+) (?:(\\w+) reads|writes) were served.*",
                         line -> service(nanos, line))
-                || ifIs(text, "(n\\d): (.*)", line -> lastStatus(nanos, line))
+                || ifIs(text, "(n\\d): (.*)", line -> status(latest(line.group(1), nanos), line.group(2)))
                 || text.matches("\\(\\d+ events are left out\\)")
                 || ifIs(
                         text,
@@ -230,20 +230,16 @@ final class StoryFacts {
         }
     }
 
-    private void lowerTerm(long nanos, Matcher line) {
-        assertTrue(is(latest(line.group(1), nanos), "term", line.group(2)));
-        some(
-                statuses,
-                status ->
-                        time(status) < nanos && is(status, "node", line.group(1)) && is(status, "term", line.group(3)));
+    private void twoStatuses(long nanos, Matcher line) {
+        status(latest(line.group(1), nanos), line.group(2));
+        status(latest(line.group(1), nanos(line.group(3)) + ROUNDING_NANOS), line.group(4));
     }
 
-    private void lastStatus(long nanos, Matcher line) {
-        JsonNode status = latest(line.group(1), nanos);
-        assertTrue(line.group(2)
-                .contains(status.path(status.has("error") ? "error" : "role").asText()));
+    private static void status(JsonNode status, String told) {
+        assertTrue(told.contains(
+                status.path(status.has("error") ? "error" : "role").asText()));
         Pattern.compile("(term|commit|applied) (\\d+)")
-                .matcher(line.group(2))
+                .matcher(told)
                 .results()
                 .forEach(number -> assertTrue(is(status, number.group(1), number.group(2))));
     }

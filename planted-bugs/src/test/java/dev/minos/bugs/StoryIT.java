@@ -46,6 +46,7 @@ final class StoryIT {
     @CsvSource({
         "lease-until-step-down, clock-back, reaches no majority",
         "vote-ignores-length, laggard, acknowledges #",
+        "restart-applies-whole-log, deposed-restart, it had reported",
         "snapshot-not-synced, follower-power, exits with code 1|logs a crash"
     })
     @TakesLong

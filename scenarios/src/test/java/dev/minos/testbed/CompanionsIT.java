@@ -13,12 +13,14 @@ import dev.minos.scenario.internal.execute.Progress;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.execute.WarmCluster;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
+import dev.minos.scenario.internal.record.timeline.StatusSample;
 import dev.minos.testing.TakesLong;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +56,20 @@ final class CompanionsIT {
                 }
             }
             assertEquals(1, cluster.clustersStarted());
+
+            Scenario recorded = ScenarioFile.read(directory.resolve("warm/scenario.yaml"));
+            assertEquals(3, recorded.beside().size());
+            RunResult replay = cluster.run(recorded, List.of(), directory.resolve("replay"))
+                    .get(0);
+            assertEquals(Conclusion.EXPECTED, replay.conclusion(), replay.sentence());
+            LongSummaryStatistics commits = new RecordedRun(replay.directory())
+                    .timeline().statuses().stream()
+                            .mapToLong(StatusSample::commit)
+                            .filter(commit -> commit > 0)
+                            .summaryStatistics();
+            assertTrue(
+                    commits.getMax() - commits.getMin() > replay.operations(),
+                    "the other workloads write too: " + commits);
         }
     }
 

@@ -169,4 +169,19 @@ final class PromisedTest {
                 .getMessage();
         assertTrue(message != null && message.contains("store.yaml:8") && message.contains(words), message);
     }
+
+    @Test
+    void aSearchNamesTheWorkloadsThatTheUserLeftOut() throws IOException {
+        Systems systems = (scenario, run) -> {
+            throw new IOException("never started");
+        };
+        Scope scope = new Scope(
+                SearchedPlace.of(place(LED), systems, 3, Set.of(), ""),
+                new Scope.Wish(
+                        WorkloadSource.builtIn(Catalogue::scenario), Map.of(), false, Set.of(), Set.of("locks")));
+
+        assertTrue(
+                scope.entry().omitted().contains("workload locks: --workload leaves it out"),
+                scope.entry().omitted()::toString);
+    }
 }

@@ -70,7 +70,8 @@ public final class FindingText {
     }
 
     static String settings(Entry.Finding finding) {
-        return "changed by the search: " + String.join(", ", finding.details().settings());
+        return "that differ from the defaults: "
+                + String.join(", ", finding.details().settings());
     }
 
     static String needs(Entry.Finding finding) {

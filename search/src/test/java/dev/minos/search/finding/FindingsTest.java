@@ -328,7 +328,9 @@ final class FindingsTest {
         for (Path file : List.of(
                 search.findings().get(0).run().resolve("summary.md"),
                 SearchPage.write(search, out.resolve("a.html")))) {
-            assertTrue(Files.readString(file).contains("changed by the search: snapshot-every=10"), file::toString);
+            assertTrue(
+                    Files.readString(file).contains("that differ from the defaults: snapshot-every=10"),
+                    file::toString);
         }
     }
 

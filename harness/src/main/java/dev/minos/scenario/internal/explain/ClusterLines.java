@@ -69,17 +69,24 @@ record ClusterLines(Timeline timeline) {
 
     private void addStatuses(List<Line> lines, @Nullable Operation write) {
         Map<String, StatusSample> latest = new HashMap<>();
-        Map<String, Long> terms = new HashMap<>();
+        Map<String, StatusSample> reported = new HashMap<>();
         for (StatusSample status : timeline.statuses()) {
             StatusSample before = latest.put(status.node(), status);
-            Long term = status.error() == null && status.ready() ? terms.put(status.node(), status.term()) : null;
-            if (term != null && status.term() < term) {
-                lines.add(new Line(
-                        status.nanos(), status.node() + " reports term " + status.term() + " after term " + term));
-            }
             if (status.leads() && (before == null || !before.leads() || before.term() != status.term())) {
                 lines.add(new Line(
                         status.nanos(), status.node() + " leads" + inTerm(status.term()) + absence(status, write)));
+            }
+            // The reports around a restart show what the node has kept.
+            StatusSample earlier = status.error() == null ? reported.put(status.node(), status) : null;
+            if (earlier != null
+                    && earlier.term() + earlier.commit() > 0
+                    && (!earlier.equals(before) || status.term() < earlier.term())) {
+                lines.add(new Line(
+                        status.nanos(),
+                        status.node() + ": " + NodeRow.status(status, "")
+                                + (status.term() == 0 && earlier.term() > 0 ? ", term 0" : "") + "; at "
+                                + new Line(earlier.nanos(), "").time() + " it had reported: "
+                                + NodeRow.status(earlier, "")));
             }
         }
     }

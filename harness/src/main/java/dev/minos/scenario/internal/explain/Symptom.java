@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,7 +31,6 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +51,8 @@ record Symptom(
             case LOST_WRITES -> ofLoss(run, kind);
             case ANOMALY, STALENESS_BOUND -> ofAnomaly(run, kind);
             case CRASH_LINE, EXIT -> ofCrash(run, kind);
-            case STALL, NO_RECOVERY, DIVERGED, OTHER -> ofOutage(run, kind);
+            case DIVERGED -> ofDivergence(run, kind);
+            case STALL, NO_RECOVERY, OTHER -> ofOutage(run, kind);
         };
     }
 
@@ -71,7 +72,10 @@ record Symptom(
         indexes.removeIf(index ->
                 mode.violations().stream().anyMatch(one -> one.roleTypes().get(index) == Counterexample.Role.SETUP));
         List<Operation> cited = AnomalyText.cited(ViolationText.history(run), indexes);
-        List<Operation> told = cited.subList(Math.max(0, cited.size() - MOST_OPERATIONS), cited.size());
+        return of(run, kind, cited.subList(Math.max(0, cited.size() - MOST_OPERATIONS), cited.size()));
+    }
+
+    private static Symptom of(RecordedRun run, FailureKind kind, List<Operation> told) throws IOException {
         OperationLines lines = new OperationLines(run.timeline());
         return of(
                 kind,
@@ -117,10 +121,15 @@ record Symptom(
         boolean isVisible = write.f().equals(Operation.DELETE)
                 || !(write.argument() instanceof Number)
                 || reads.stream().noneMatch(read -> read.result() instanceof Number);
-        Stream<Operation> later = reads.stream().filter(read -> read.invokedNanos() > goneNanos);
-        (isVisible ? later.findFirst() : later.reduce((earlier, last) -> last))
-                .ifPresent(
-                        read -> lines.add(told.of(read, isVisible ? "; no later read shows #" + write.index() : "")));
+        Optional<Operation> first = reads.stream()
+                .filter(read -> isVisible && read.invokedNanos() > goneNanos)
+                .findFirst();
+        first.ifPresentOrElse(
+                read -> lines.add(told.of(read, "; no later read shows #" + write.index())),
+                () -> reads.stream()
+                        .filter(read -> !returns(read, write))
+                        .reduce((earlier, last) -> last)
+                        .ifPresent(read -> lines.add(told.of(read, ""))));
         return of(kind, List.of(write), lines);
     }
 
@@ -129,6 +138,39 @@ record Symptom(
         return read.result() instanceof Collection<?> elements
                 ? elements.stream().anyMatch(element -> Objects.equals(element, value))
                 : Objects.equals(read.result(), value);
+    }
+
+    /** Tells of the first key whose last reads at two nodes differ, although they began after every write. */
+    private static Symptom ofDivergence(RecordedRun run, FailureKind kind) throws IOException {
+        History history = ViolationText.history(run);
+        List<Operation> operations = IntStream.range(0, history.size())
+                .filter(i -> history.outcome(i) != Outcome.FAIL)
+                .mapToObj(history::operation)
+                .filter(operation -> operation.key() != null)
+                .toList();
+        for (List<Operation> ofKey : operations.stream()
+                .collect(Collectors.groupingBy(
+                        operation -> String.valueOf(operation.key()), LinkedHashMap::new, Collectors.toList()))
+                .values()) {
+            List<Operation> writes = ofKey.stream()
+                    .filter(operation -> !OperationLines.isRead(operation))
+                    .toList();
+            long written =
+                    writes.stream().mapToLong(Operation::completedNanos).max().orElse(0);
+            Map<List<String>, Operation> lastReads = new LinkedHashMap<>();
+            ofKey.stream()
+                    .filter(read -> read.outcome() == Outcome.OK && read.invokedNanos() > written)
+                    .forEach(read ->
+                            lastReads.put(List.of(String.valueOf(read.node()), String.valueOf(read.mode())), read));
+            Map<String, Operation> byResult = new LinkedHashMap<>();
+            lastReads.values().forEach(read -> byResult.put(String.valueOf(read.result()), read));
+            if (byResult.size() > 1) {
+                List<Operation> told = new ArrayList<>(writes.subList(Math.max(0, writes.size() - 2), writes.size()));
+                told.addAll(byResult.values());
+                return of(run, kind, told);
+            }
+        }
+        return ofOutage(run, kind);
     }
 
     private static Symptom ofCrash(RecordedRun run, FailureKind kind) throws IOException {

@@ -53,6 +53,7 @@ final class ClusterTrials implements Trials, AutoCloseable {
     /** The last replay of each candidate that showed the failure. */
     private final Map<Candidate, RunResult> failed = new HashMap<>();
 
+    private @Nullable RunResult lastFailed;
     private int runs;
     private int errors;
     private boolean hasRun;
@@ -79,9 +80,10 @@ final class ClusterTrials implements Trials, AutoCloseable {
         running().ifPresent(RunState::interrupt);
     }
 
+    /** Returns the last replay of this candidate that showed the failure, or else that of another, such as one with fewer rounds. */
     @Nullable
     RunResult latestFailure(Candidate candidate) {
-        return failed.get(candidate);
+        return failed.getOrDefault(candidate, lastFailed);
     }
 
     private Optional<RunState> running() {
@@ -150,6 +152,7 @@ final class ClusterTrials implements Trials, AutoCloseable {
                     Trees.remove(directory);
                 } else if (outcome == Outcome.SAME_FAILURE) {
                     failed.put(candidate, result);
+                    lastFailed = result;
                 }
                 if (stopped && outcome != Outcome.SAME_FAILURE) {
                     break;

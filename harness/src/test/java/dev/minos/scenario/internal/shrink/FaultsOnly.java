@@ -22,6 +22,6 @@ final class FaultsOnly {
                 all,
                 List.of(),
                 scenario.timing().settleWithin(),
-                new Widening.Recorded(0, Duration.ZERO, List.of()));
+                new Widening.Recorded(0, Duration.ZERO, scenario.beside()));
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.internal.describe.file.ScenarioYaml;
 import dev.minos.scenario.internal.execute.Progress;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.system.Guarantee;
@@ -69,5 +70,27 @@ final class ReproducerTest {
         assertEquals(paused.description(), originals.with("same", all).description());
         assertFalse(
                 originals.with("none", all.keeping(step -> false)).description().contains("frozen"));
+    }
+
+    @Test
+    void theOtherWorkloadsStayUntilTheFailureHasRecurredWithoutThem() {
+        Scenario loaded = ScenarioFile.parse("loaded.yaml", """
+                name: loaded
+                description: A second workload runs too.
+                nodes: 1
+                workload: {keys: 1, clients: [{count: 1, rate: 20, mix: {write: 1, consistent-read: 1}}]}
+                beside: [{keys: 9, clients: [{count: 2, rate: 20, mix: {write: 1}}]}]
+                plan: ['1s +1s pause n1']
+                expect: {consistent: linearizable}
+                """);
+        Originals originals = FaultsOnly.of(loaded, 1);
+        Candidate alone = Originals.faults(loaded);
+
+        Scenario unconfirmed = originals.with("all", originals.withOtherWorkloads(alone));
+
+        assertEquals(
+                loaded.beside(),
+                ScenarioFile.parse("all.yaml", ScenarioYaml.text(unconfirmed)).beside());
+        assertEquals(List.of(), originals.with("alone", alone).beside());
     }
 }

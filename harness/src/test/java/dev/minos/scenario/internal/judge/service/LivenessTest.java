@@ -8,12 +8,18 @@ import dev.minos.fault.Evidence;
 import dev.minos.fault.FaultLog;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.describe.TrafficKinds;
 import dev.minos.scenario.internal.execute.client.RunState;
+import dev.minos.scenario.internal.record.Checks;
+import dev.minos.scenario.internal.record.Clause;
+import dev.minos.scenario.internal.record.Note;
 import dev.minos.scenario.internal.record.Note.Effect;
+import dev.minos.scenario.internal.record.Notes;
 import dev.minos.scenario.internal.record.Recovery;
 import dev.minos.scenario.internal.record.timeline.FaultSpan;
 import dev.minos.system.Reply;
@@ -243,5 +249,53 @@ final class LivenessTest {
                 new Evidence(true, new TreeMap<>()),
                 null,
                 null);
+    }
+
+    @Test
+    void anOverloadExcusesNoStallOfAStoreThatAlsoFailsItsFinalChecks() {
+        long second = Duration.ofSeconds(1).toNanos();
+        MachineLoad machine = new MachineLoad(() -> 100 * second);
+        HistoryBuilder history = History.builder();
+        for (int i = 1; i <= 100; i++) {
+            machine.add(i * second, i <= 40 ? 2 * MachineLoad.TOO_BUSY : 1);
+            if (i < 40) {
+                history.at(i * second).invoke(0, "write", "k", "v" + i);
+                history.at(i * second + second - 1).fail(0, "no leader");
+            }
+        }
+        Note late =
+                Effect.LATE.of(Clause.Kind.NO_RECOVERY.saying("no final write")).about(Checks.FINAL_READS, "");
+        Liveness.Rule rule = new Liveness.Rule(Set.of("write"), Duration.ofSeconds(10), true, Promises.DEFAULT);
+        for (Notes finalNotes : List.of(Notes.NONE, Notes.of(late))) {
+            FinalResults finals = new FinalResults(
+                    finalNotes,
+                    LostWrites.NONE,
+                    List.of(Checks.FINAL_READS),
+                    "",
+                    40 * second,
+                    100 * second,
+                    Duration.ofSeconds(30));
+            Observed observed = new Observed(
+                    NODES,
+                    history.build(),
+                    List.of(),
+                    List.of(),
+                    Observed.nothing(NODES, 0, machine, null).cluster(),
+                    List.of(),
+                    false,
+                    OnlineResult.NONE,
+                    1,
+                    40 * second,
+                    Observed.NOT_COUNTED,
+                    machine,
+                    null,
+                    finals,
+                    List.of());
+
+            Notes stalls = Liveness.of(observed, WORKLOAD, rule, List.of());
+
+            assertEquals(finalNotes.has(Effect.LATE), stalls.has(Effect.STORE_FAILED), stalls::toString);
+            assertEquals(!finalNotes.has(Effect.LATE), stalls.has(Effect.UNTESTED), stalls::toString);
+        }
     }
 }
