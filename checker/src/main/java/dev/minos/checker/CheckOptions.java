@@ -28,7 +28,10 @@ public record CheckOptions(
         int threads,
         @Nullable Duration gracePeriod,
         Set<Doubt.Kind> ignoredDoubts) {
-    /** No check takes longer, and nanoseconds count no further than three times as far. */
+    /**
+     * The limit of the timeout and the grace period. No check takes longer, and a long holds only about three times as
+     * many nanoseconds.
+     */
     private static final Duration LONGEST = Duration.ofDays(36_500);
 
     public CheckOptions {
@@ -47,16 +50,17 @@ public record CheckOptions(
     }
 
     /**
-     * The same, but once a key is violated the other keys get only this much more time, and minimisation is cut short
-     * too. Keys that remain are unknown, with {@link Limit#GRACE_PERIOD}. Null, the default, checks exhaustively.
+     * Returns a copy with a grace period: once a key is violated, the other keys get only this much more time, and
+     * minimisation is cut short too. Keys that remain are unknown, with {@link Limit#GRACE_PERIOD}. A null period, the
+     * default, checks exhaustively.
      *
-     * @throws IllegalArgumentException if it is negative
+     * @throws IllegalArgumentException if the period is negative
      */
     public CheckOptions withGracePeriod(@Nullable Duration other) {
         return new CheckOptions(model, engine, failedCas, timeout, memoryBytes, threads, other, ignoredDoubts);
     }
 
-    /** The kv model, the cheapest engine, one minute, half of the heap, all cores. */
+    /** Returns the default options: the kv model, the cheapest engine, one minute, half of the heap and all cores. */
     public static CheckOptions defaults() {
         Runtime machine = Runtime.getRuntime();
         return new CheckOptions(
@@ -70,55 +74,58 @@ public record CheckOptions(
                 Set.of());
     }
 
-    /** The same, for another model: one of {@link Models}, or your own. */
+    /** Returns a copy with another model: one of {@link Models}, or your own. */
     public CheckOptions withModel(Model<?> other) {
         return new CheckOptions(other, engine, failedCas, timeout, memoryBytes, threads, gracePeriod, ignoredDoubts);
     }
 
-    /** The same, but these doubts leave a verdict as it is, because the history is known to mean what was read. */
+    /**
+     * Returns a copy in which these doubts leave a verdict as it is, because the history is known to mean what was
+     * read.
+     */
     public CheckOptions ignoring(Doubt.Kind... doubts) {
         Set<Doubt.Kind> more = new HashSet<>(ignoredDoubts);
         more.addAll(List.of(doubts));
         return new CheckOptions(model, engine, failedCas, timeout, memoryBytes, threads, gracePeriod, more);
     }
 
-    /** The same, ignoring every doubt. */
+    /** Returns a copy that ignores every doubt. */
     public CheckOptions ignoringDoubts() {
         return ignoring(Doubt.Kind.values());
     }
 
-    /** The same, decided by another engine. */
+    /** Returns a copy with another engine. */
     public CheckOptions withEngine(Engine other) {
         return new CheckOptions(model, other, failedCas, timeout, memoryBytes, threads, gracePeriod, ignoredDoubts);
     }
 
-    /** The same with another interpretation of a failed cas. */
+    /** Returns a copy with another interpretation of a failed cas. */
     public CheckOptions withFailedCas(FailedCas other) {
         return new CheckOptions(model, engine, other, timeout, memoryBytes, threads, gracePeriod, ignoredDoubts);
     }
 
     /**
-     * The same with another timeout.
+     * Returns a copy with another timeout.
      *
-     * @throws IllegalArgumentException if it is zero or negative
+     * @throws IllegalArgumentException if the timeout is zero or negative
      */
     public CheckOptions withTimeout(Duration other) {
         return new CheckOptions(model, engine, failedCas, other, memoryBytes, threads, gracePeriod, ignoredDoubts);
     }
 
     /**
-     * The same with another memory limit for the search tables, in bytes.
+     * Returns a copy with another memory limit for the search tables, in bytes.
      *
-     * @throws IllegalArgumentException unless it is positive
+     * @throws IllegalArgumentException unless the limit is positive
      */
     public CheckOptions withMemoryBytes(long other) {
         return new CheckOptions(model, engine, failedCas, timeout, other, threads, gracePeriod, ignoredDoubts);
     }
 
     /**
-     * The same with another number of keys decided in parallel.
+     * Returns a copy with another number of keys decided in parallel.
      *
-     * @throws IllegalArgumentException unless it is positive
+     * @throws IllegalArgumentException unless the number is positive
      */
     public CheckOptions withThreads(int other) {
         return new CheckOptions(model, engine, failedCas, timeout, memoryBytes, other, gracePeriod, ignoredDoubts);

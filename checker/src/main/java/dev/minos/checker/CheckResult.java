@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of checking a history against any guarantee: valid, invalid with named anomalies, or unknown with a reason.
- * {@link Verdict} is the special case for linearizability, key by key. Immutable.
+ * The result of checking a history against any guarantee: valid, invalid with named anomalies, or unknown with a
+ * reason. {@link Verdict} is the special case for linearizability, key by key. Instances are immutable.
  *
  * <pre>{@code
  * List<Anomaly> anomalies = new ArrayList<>();
@@ -76,7 +76,8 @@ public final class CheckResult {
     }
 
     /**
-     * The result of a complete check: invalid if it found an anomaly, unknown if it had nothing to check, otherwise valid.
+     * Returns the result of a complete check: invalid if it found an anomaly, unknown if it had nothing to check,
+     * otherwise valid.
      *
      * @param operations how many operations were checked; count only those that could have shown an anomaly
      */
@@ -91,7 +92,7 @@ public final class CheckResult {
         return new CheckResult(validity, operations, anomalies, null, null);
     }
 
-    /** The result of a check that could not decide, for instance because its time ran out. */
+    /** Returns the result of a check that could not decide, for instance because its time ran out. */
     public static CheckResult unknown(String reason) {
         if (reason.isBlank()) {
             throw new IllegalArgumentException("an unknown result needs a reason");
@@ -99,12 +100,14 @@ public final class CheckResult {
         return new CheckResult(Validity.UNKNOWN, 0, List.of(), reason, null);
     }
 
-    /** A linearizability verdict, with one anomaly for each counterexample. */
+    /** Returns the result of a linearizability verdict, with one anomaly for each counterexample. */
     public static CheckResult of(Verdict verdict) {
         return of(verdict, Anomaly::of);
     }
 
-    /** The same, with anomalies that the caller makes from the counterexamples. */
+    /**
+     * Returns the result of a linearizability verdict, with anomalies that the caller makes from the counterexamples.
+     */
     public static CheckResult of(Verdict verdict, Function<Counterexample, Anomaly> naming) {
         if (verdict instanceof Verdict.Violated violated) {
             List<Anomaly> found =
@@ -133,21 +136,23 @@ public final class CheckResult {
         return withDetail("Knossos", counts);
     }
 
-    /** The same result with one more named fact, such as the isolation levels that the history refutes. */
+    /** Returns a copy with one more named fact, such as the isolation levels that the history refutes. */
     public CheckResult withDetail(String name, List<String> values) {
         Map<String, List<String>> more = new LinkedHashMap<>(details);
         more.put(name, List.copyOf(values));
         return new CheckResult(this, Collections.unmodifiableMap(more), warnings, figures);
     }
 
-    /** An unknown result if this one has the verdict that the doubt would reverse; otherwise this result. */
+    /**
+     * Returns an unknown result if this one has the verdict that the doubt would reverse, and otherwise this result.
+     */
     public CheckResult withDoubt(Doubt raised) {
         return validity == raised.about() ? new CheckResult(this, raised, raised.reason()) : this;
     }
 
     /**
-     * The same result with one more warning: something worth knowing that cannot reverse the verdict, such as an
-     * anomaly that the guarantee allows. A repeated warning counts once.
+     * Returns a copy with one more warning: something worth knowing that cannot reverse the verdict, such as an anomaly
+     * that the guarantee allows. A repeated warning counts once.
      *
      * @param warning a clause that fits after "warning: ", without a final period
      */
@@ -160,7 +165,7 @@ public final class CheckResult {
         return new CheckResult(this, details, more, figures);
     }
 
-    /** The same result with one more named number, such as {@code lost-count}. A unit is the end of the name. */
+    /** Returns a copy with one more named number, such as {@code lost-count}. A unit is the end of the name. */
     public CheckResult withFigure(String name, Number value) {
         if (!Double.isFinite(value.doubleValue())) {
             throw new IllegalArgumentException("the figure " + name + " is " + value);
@@ -170,47 +175,47 @@ public final class CheckResult {
         return new CheckResult(this, details, warnings, Collections.unmodifiableMap(more));
     }
 
-    /** Whether the guarantee holds. */
+    /** Returns whether the guarantee holds. */
     public Validity validity() {
         return validity;
     }
 
-    /** How many operations were checked. */
+    /** Returns how many operations were checked. */
     public long operations() {
         return operations;
     }
 
-    /** The anomalies found; empty unless the result is invalid. */
+    /** Returns the anomalies found. The result is empty unless the result is invalid. */
     public List<Anomaly> anomalies() {
         return anomalies;
     }
 
-    /** Why the result is unknown; null for the other results. */
+    /** Returns why the result is unknown, or null for the other results. */
     public @Nullable String reason() {
         return reason;
     }
 
-    /** The doubt that makes the result unknown; null if there is none. */
+    /** Returns the doubt that makes the result unknown, or null if there is none. */
     public @Nullable Doubt doubt() {
         return doubt;
     }
 
-    /** The facts added by {@link #withDetail}, in that order. */
+    /** Returns the facts added by {@link #withDetail}, in that order. */
     public Map<String, List<String>> details() {
         return details;
     }
 
-    /** The texts added by {@link #withWarning}, in that order. */
+    /** Returns the texts added by {@link #withWarning}, in that order. */
     public List<String> warnings() {
         return warnings;
     }
 
-    /** The numbers added by {@link #withFigure}, in that order. */
+    /** Returns the numbers added by {@link #withFigure}, in that order. */
     public Map<String, Number> figures() {
         return figures;
     }
 
-    /** The linearizability verdict that this result was made from; null if there is none. */
+    /** Returns the linearizability verdict that this result was made from, or null if there is none. */
     public @Nullable Verdict verdict() {
         return verdict;
     }

@@ -6,7 +6,7 @@ import java.util.function.IntConsumer;
 /**
  * Checks guarantees that are weaker than linearizability, as Jepsen's and Maelstrom's checkers do: the models
  * {@code total-queue}, {@code set-full}, {@code set-final}, {@code counter-bounds}, {@code counter-final},
- * {@code unique-ids} and {@code kafka}. Each key is an object of its own. Thread-safe.
+ * {@code unique-ids} and {@code kafka}. Each key is an object of its own. The class is thread-safe.
  *
  * <pre>{@code
  * CheckResult result = Invariants.check(history, Models.named("set-full"));
@@ -20,7 +20,7 @@ public final class Invariants {
     private Invariants() {}
 
     /**
-     * Checks with {@link CheckOptions#defaults}.
+     * Checks a history against an invariant, with the limits of {@link CheckOptions#defaults}.
      *
      * @throws IllegalArgumentException if the model is no {@linkplain Models#invariant invariant}, or has no such
      *     operations
@@ -30,7 +30,8 @@ public final class Invariants {
     }
 
     /**
-     * The same with the model and the limits of {@code options}. A violated key does not stop the check of the others.
+     * Checks a history with the model and the limits of {@code options}. A violated key does not stop the check of the
+     * others.
      *
      * @param keysDone receives the progress, as in {@link Linearizability#check(History, CheckOptions, IntConsumer)}
      */

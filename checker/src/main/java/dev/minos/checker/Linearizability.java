@@ -54,7 +54,10 @@ public final class Linearizability {
         return Objects.requireNonNull(result(history, options, keysDone).verdict());
     }
 
-    /** The same as a result, which also has the anomalies and the {@linkplain CheckResult#doubt doubt}. */
+    /**
+     * Decides {@code history} and returns a result that has the verdict, the anomalies and the
+     * {@linkplain CheckResult#doubt doubt}.
+     */
     public static CheckResult result(History history, CheckOptions options, IntConsumer keysDone) {
         long start = System.nanoTime();
         return Doubts.applied(
@@ -98,14 +101,17 @@ public final class Linearizability {
         }
     }
 
-    /** What the model allows but may surprise, for {@link CheckResult#withWarning}: a read of a set holds an element twice. */
+    /**
+     * Returns warnings for {@link CheckResult#withWarning} about what the model allows but may surprise, such as a read
+     * of a set that holds an element twice.
+     */
     public static List<String> warnings(History history, CheckOptions options) {
         return engines(options).warnings(history);
     }
 
     /**
-     * True if no response depends on the state of the object, for instance because every read failed. Such a history is
-     * linearizable whatever the store did.
+     * Returns whether no response depends on the state of the object, for instance because every read failed. Such a
+     * history is linearizable whatever the store did.
      *
      * @throws IllegalArgumentException if an operation is malformed for the model
      */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The models that come with Minos. */
 public final class Models {
-    /** A key-value store with read, write, delete and cas; the default. */
+    /** The default model, a key-value store with read, write, delete and cas. */
     public static final Model<?> KV = new RegisterModel("kv");
 
     private static final List<Model<?>> ALL = List.of(
@@ -53,18 +53,21 @@ public final class Models {
 
     private Models() {}
 
-    /** The initial value that {@link #beginningWith} gave the model; null if it has none. */
+    /** Returns the initial value that {@link #beginningWith} gave the model, or null if it has none. */
     public static @Nullable Object beginning(Model<?> model) {
         return ConfiguredModel.of(model).values().common();
     }
 
-    /** True for models of one register per key, which the fast engines decide; other models use the generic search. */
+    /**
+     * Returns true for models of one register per key, which the fast engines decide; other models use the generic
+     * search.
+     */
     public static boolean register(Model<?> model) {
         return ConfiguredModel.of(model).base() instanceof RegisterModel;
     }
 
     /**
-     * True for the models of {@link Invariants}, which check less than linearizability: for them
+     * Returns true for the models of {@link Invariants}, which check less than linearizability: for them
      * {@link Verdict.Linearizable} means that the invariant holds, and comes without a witness.
      */
     public static boolean invariant(Model<?> model) {
@@ -72,9 +75,9 @@ public final class Models {
     }
 
     /**
-     * The same model with an initial value for every key: a register's value, a counter's number, the elements of a set
-     * or a queue, a text to append to, whether a mutex is held. For {@code multi-register} it is the value of every
-     * register. Null is the model's own initial state.
+     * Returns a copy of the model with an initial value for every key: a register's value, a counter's number, the
+     * elements of a set or a queue, a text to append to, whether a mutex is held. For {@code multi-register} it is the
+     * value of every register. A null value stands for the model's own initial state.
      *
      * @throws IllegalArgumentException if the value is no state of the model, or a history cannot hold it
      */
@@ -84,8 +87,8 @@ public final class Models {
     }
 
     /**
-     * The same model with initial values for some keys, or for some registers of a {@code multi-register}; the others
-     * begin as before. A key may be given by its text: "3" also names the key 3, and "a" the keyword :a.
+     * Returns a copy of the model with initial values for some keys, or for some registers of a {@code multi-register};
+     * the others begin as before. A key may be given by its text: "3" also names the key 3, and "a" the keyword :a.
      *
      * @throws IllegalArgumentException if a value is no state of the model, or a history cannot hold it
      */
@@ -94,24 +97,30 @@ public final class Models {
         return configured.with(configured.values().withKeys(values), configured.nilRead());
     }
 
-    /** The same model with another meaning of a read that returned nil. */
+    /** Returns a copy of the model with another meaning of a read that returned nil. */
     public static Model<?> withNilRead(NilRead nilRead, Model<?> model) {
         ConfiguredModel<?> configured = ConfiguredModel.of(model);
         return configured.with(configured.values(), nilRead);
     }
 
-    /** The same model with one object for each key, even if it is a single object by itself ({@code multi-register}). */
+    /**
+     * Returns a copy of the model with one object for each key, even if it is a single object by itself
+     * ({@code multi-register}).
+     */
     public static Model<?> independent(Model<?> model) {
         return ConfiguredModel.of(model).independent();
     }
 
-    /** The models of linearizability, the default first. {@link #named} also knows the invariants. Unmodifiable. */
+    /**
+     * Returns the models of linearizability, the default first. {@link #named} also knows the invariants. The list is
+     * unmodifiable.
+     */
     public static List<Model<?>> all() {
         return ALL;
     }
 
     /**
-     * The model of that name.
+     * Returns the model of that name.
      *
      * @throws IllegalArgumentException if there is none, naming those that exist
      */

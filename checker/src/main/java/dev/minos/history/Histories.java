@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Histories in files. */
+/** Reads histories from files and writes them. */
 public final class Histories {
     private Histories() {}
 
@@ -44,17 +44,19 @@ public final class Histories {
     }
 
     /**
-     * The same for the built-in models: functions are in lower case, and {@code get}, {@code put}, {@code set} and {@code del}
-     * become {@code read}, {@code write} and {@code delete}. A model of your own gets the names as they are written.
+     * Reads a history for the built-in models: functions are in lower case, and {@code get}, {@code put}, {@code set}
+     * and {@code del} become {@code read}, {@code write} and {@code delete}. A model of your own gets the names as they
+     * are written.
      */
     public static History readStandardized(Path file, ReadOptions options, LongConsumer bytesRead) throws IOException {
         return readStandardized(file, options, List.of(), bytesRead);
     }
 
     /**
-     * The same for a file with fields of its own.
+     * Reads a history for the built-in models from a file with fields of its own.
      *
-     * @param fields what they mean, as for {@code minos check --field}: {@code key=input.name}, {@code absent=found:false}
+     * @param fields what the fields mean, as for {@code minos check --field}: {@code key=input.name},
+     *     {@code absent=found:false}
      */
     public static History readStandardized(Path file, ReadOptions options, List<String> fields, LongConsumer bytesRead)
             throws IOException {
@@ -76,7 +78,8 @@ public final class Histories {
         try {
             return new GuessingReader(source).read(naming, bytesRead);
         } catch (LinkageError e) {
-            // A user's project may choose the version. Only JSON needs this one, so it is not checked in advance.
+            // A user's project may choose the version of Jackson. Only JSON needs 2.16, so it is not checked in
+            // advance.
             if (PackageVersion.VERSION.getMinorVersion() >= 16) {
                 throw e;
             }
@@ -86,7 +89,7 @@ public final class Histories {
     }
 
     /**
-     * The format of the file, found from its content; null when it is none of ours.
+     * Returns the format of the file, found from its content, or null when it is none of ours.
      *
      * @throws HistoryFormatException if it is a damaged gzip file
      */
@@ -95,7 +98,7 @@ public final class Histories {
     }
 
     /**
-     * Whether the file starts like a history with operations, rather than like other JSON, EDN, CSV or a log.
+     * Returns whether the file starts like a history with operations, rather than like other JSON, EDN, CSV or a log.
      *
      * @throws HistoryFormatException if it is a damaged gzip file
      */

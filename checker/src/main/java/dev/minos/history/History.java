@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The operations that clients performed on a store: listed in the order of their invocation, and the events of the
- * nemesis. Immutable.
+ * nemesis. Instances are immutable.
  *
- * <p>Kept in columns of numbers (some 60 bytes an operation), because a history may have 10⁷ operations:
+ * <p>A history is kept in columns of numbers (some 60 bytes an operation), because a history may have 10⁷ operations:
  * {@code history.argument(i)} is a number that {@link #values()} turns into a value on demand. {@link #operation} gives
  * an operation as one record. Real time is the order of the events: operation {@code a} came before {@code b} exactly
  * when {@code completed(a) < invoked(b)}.
@@ -38,7 +38,7 @@ public final class History {
     /** The number of an absent key, mode, expected value or actual value. */
     public static final int NONE = -1;
 
-    /** Functions that tell nothing of what was there. */
+    /** The functions that tell nothing about the state that they found. */
     private static final Set<String> BLIND =
             Set.of(Operation.WRITE, Operation.DELETE, "add", "inc", "dec", "append", "enqueue");
 
@@ -97,7 +97,7 @@ public final class History {
         return of(draft, draft.columns);
     }
 
-    /** The same with other rows. This method is not API. */
+    /** Returns a history of {@code rows} with the tables of {@code draft}. This method is not API. */
     public static History of(HistoryDraft draft, Columns rows) {
         return new History(
                 rows,
@@ -109,122 +109,133 @@ public final class History {
                 draft.notes());
     }
 
-    /** An empty history, to be filled event by event. */
+    /** Returns a builder of an empty history, to be filled event by event. */
     public static HistoryBuilder builder() {
         return new HistoryBuilder();
     }
 
-    /** How many operations there are. */
+    /** Returns how many operations there are. */
     public int size() {
         return columns.size;
     }
 
-    /** How many events the whole file has: every position is less. */
+    /** Returns how many events the whole file has: every position is less. */
     public int eventCount() {
         return columns.events;
     }
 
-    /** The events of non-numeric processes (the nemesis), in order. */
+    /** Returns the events of non-numeric processes (the nemesis), in order. */
     public List<Event> events() {
         return events;
     }
 
-    /** Warnings from reading the history, as sentences; for example, that a torn last line was skipped. */
+    /** Returns warnings from reading the history, as sentences; for example, that a torn last line was skipped. */
     public List<String> notes() {
         return notes;
     }
 
-    /** False if the file orders only the operations of each process, as {@link Format#PLUME} does. */
+    /** Returns false if the file orders only the operations of each process, as {@link Format#PLUME} does. */
     public boolean hasRealTime() {
         return columns.hasRealTime;
     }
 
-    /** The values that {@link #argument}, {@link #result}, {@link #expected} and {@link #actual} number. */
+    /** Returns the values that {@link #argument}, {@link #result}, {@link #expected} and {@link #actual} number. */
     public Values values() {
         return values;
     }
 
-    /** The keys that {@link #key} numbers. Number 0 is the key {@code null}, which no operation has. */
+    /** Returns the keys that {@link #key} numbers. Number 0 is the key {@code null}, which no operation has. */
     public Values keys() {
         return keys;
     }
 
-    /** Position of the invocation among the events. */
+    /** Returns the position of the invocation among the events. */
     public int invoked(int i) {
         return columns.invoked.get(i);
     }
 
-    /** Position of the completion among the events; {@link #NEVER} when the outcome is {@link Outcome#INFO}. */
+    /**
+     * Returns the position of the completion among the events, or {@link #NEVER} when the outcome is
+     * {@link Outcome#INFO}.
+     */
     public int completed(int i) {
         return outcome(i) == Outcome.INFO ? NEVER : columns.ended.get(i);
     }
 
-    /** Position of the completion event, also of an {@code info} event; {@link #NEVER} when there is none. */
+    /**
+     * Returns the position of the completion event, also of an {@code info} event, or {@link #NEVER} when there is
+     * none.
+     */
     public int ended(int i) {
         return columns.ended.get(i);
     }
 
-    /** The process that invoked it. */
+    /** Returns the process that invoked the operation. */
     public int process(int i) {
         return columns.process.get(i);
     }
 
-    /** What was done: {@code read}, {@code write}, …; interned. */
+    /** Returns the operation's function, such as {@code read} or {@code write}, as an interned string. */
     public String f(int i) {
         return functionNames.get(columns.f.get(i));
     }
 
-    /** Number of {@link #f} in {@link #functions()}. */
+    /** Returns the number of {@link #f} in {@link #functions()}. */
     public int function(int i) {
         return columns.f.get(i);
     }
 
-    /** The names of all functions, in the order of their numbers. */
+    /** Returns the names of all functions, in the order of their numbers. */
     public List<String> functions() {
         return functionNames;
     }
 
-    /** Number of the key, {@link #NONE} without one. */
+    /** Returns the number of the key, or {@link #NONE} if the operation has none. */
     public int key(int i) {
         return columns.key.get(i);
     }
 
-    /** Number of the argument (the value to write, the new value of a cas); {@link Values#NULL} without one. */
+    /**
+     * Returns the number of the argument (the value to write, the new value of a cas), or {@link Values#NULL} without
+     * one.
+     */
     public int argument(int i) {
         return columns.argument.get(i);
     }
 
-    /** Number of the value that a cas expected; {@link #NONE} for everything else. */
+    /** Returns the number of the value that a cas expected, or {@link #NONE} for everything else. */
     public int expected(int i) {
         return columns.expected.get(i);
     }
 
     /**
-     * Number of what an ok completion returned; {@link Values#NULL} when nothing. In a file of events where every write
-     * repeats its argument, as in Jepsen's, writes return nothing.
+     * Returns the number of what an ok completion returned, or {@link Values#NULL} if it returned nothing. In a file of
+     * events where every write repeats its argument, as in Jepsen's, writes return nothing.
      */
     public int result(int i) {
         return columns.resultOf(i);
     }
 
-    /** Whether the completion only repeats the invocation, so that the built-in models see no {@link #result}. */
+    /**
+     * Returns whether the completion only repeats the invocation, so that the built-in models see no {@link #result}.
+     */
     public boolean echoes(int i) {
         return columns.result.get(i) == Columns.ECHO;
     }
 
-    /** Number of the value that a cas mismatch reported; {@link #NONE} when it reported none. */
+    /** Returns the number of the value that a cas mismatch reported, or {@link #NONE} when it reported none. */
     public int actual(int i) {
         return columns.actual.get(i);
     }
 
-    /** The outcome: ok, definitely failed or indeterminate. */
+    /** Returns the outcome: ok, definitely failed or indeterminate. */
     public Outcome outcome(int i) {
         return OUTCOMES[columns.outcome.get(i)];
     }
 
     /**
-     * Whether this is a cas that failed because the value differed. It observed the mismatch, and may report the actual
-     * value.
+     * Returns whether the operation is a cas that failed because the value differed. Such a cas observed the mismatch,
+     * and may report the actual value.
      */
     public boolean refused(int i) {
         return outcome(i) == Outcome.FAIL
@@ -233,17 +244,19 @@ public final class History {
                 && (columns.error.get(i) == HistoryDraft.MISMATCH || actual(i) > Values.NULL);
     }
 
-    /** The read mode that its invocation names, null without one. */
+    /** Returns the read mode that the invocation names, or null if it names none. */
     public @Nullable String mode(int i) {
         return name(modeNames, columns.mode.get(i));
     }
 
-    /** Whether it is marked as part of the test's final phase, as by Jepsen's {@code :final? true}. */
+    /**
+     * Returns whether the operation is marked as part of the test's final phase, as by Jepsen's {@code :final? true}.
+     */
     public boolean isFinal(int i) {
         return columns.isFinal.get(i) != 0;
     }
 
-    /** The node that it was sent to, or that responded; null if not recorded. */
+    /** Returns the node that the request was sent to, or that responded, or null if not recorded. */
     public @Nullable String node(int i) {
         return name(nodeNames, columns.node.get(i));
     }
@@ -253,44 +266,62 @@ public final class History {
         return columns.askedNode.get(i) == NONE ? node(i) : name(nodeNames, columns.askedNode.get(i));
     }
 
-    /** The version the server returned, -1 without one. A hint: never to be trusted. */
+    /**
+     * Returns the version that the server returned, or -1 if it returned none. The version is only a hint and must
+     * never be trusted.
+     */
     public long version(int i) {
         return columns.version.get(i);
     }
 
-    /** The client's error code for a failed or indeterminate operation; null without one. */
+    /** Returns the client's error code for a failed or indeterminate operation, or null without one. */
     public @Nullable String error(int i) {
         int id = columns.error.get(i);
         return id == NONE ? null : (String) errors.get(id);
     }
 
-    /** What made the client send the operation again, such as a redirect; null if it was sent once. Informational. */
+    /**
+     * Returns what made the client send the operation again, such as a redirect, or null if it was sent once. The text
+     * is only informational.
+     */
     public @Nullable String resent(int i) {
         int id = columns.resent.get(i);
         return id == NONE ? null : (String) errors.get(id);
     }
 
-    /** ns since the start of the run, -1 unknown; informational. */
+    /**
+     * Returns the time of the invocation in nanoseconds since the start of the run, or -1 if it is unknown. The time is
+     * only informational.
+     */
     public long invokedNanos(int i) {
         return columns.invokedNanos.get(i);
     }
 
-    /** ns since the start of the run of the completion event ({@code info} included), -1 unknown; informational. */
+    /**
+     * Returns the time of the completion event, {@code info} included, in nanoseconds since the start of the run, or -1
+     * if it is unknown. The time is only informational.
+     */
     public long completedNanos(int i) {
         return columns.completedNanos.get(i);
     }
 
-    /** The {@code index} of the invocation in its file, which identifies the operation to users. */
+    /** Returns the {@code index} of the invocation in its file, which identifies the operation to users. */
     public int index(int i) {
         return columns.invoked.get(i) + columns.invokedIndexShift.get(i);
     }
 
-    /** The line of the file on which the invocation starts, from 1; 0 if the history was not read from a file. */
+    /**
+     * Returns the line of the file on which the invocation starts, from 1, or 0 if the history was not read from a
+     * file.
+     */
     public long invokedLine(int i) {
         return columns.hasLines ? (long) invoked(i) + columns.invokedLineShift.get(i) : 0;
     }
 
-    /** The same for the completion event; 0 also if there is none. */
+    /**
+     * Returns the line of the file on which the completion event starts, from 1, or 0 if there is no such event or the
+     * history was not read from a file.
+     */
     public long endedLine(int i) {
         return columns.hasLines && ended(i) != NEVER ? (long) ended(i) + columns.endedLineShift.get(i) : 0;
     }
@@ -309,22 +340,27 @@ public final class History {
         return sum;
     }
 
-    /** Why the operation has its outcome. This method is not API. */
+    /** Returns why the operation has its outcome. This method is not API. */
     public Ground ground(int i) {
         return Ground.of(columns.ground.get(i));
     }
 
-    /** The record of the invocation in the table of its file. This method is not API. */
+    /** Returns the record of the invocation in the table of its file. This method is not API. */
     public int invokedRecord(int i) {
         return invoked(i) + columns.invokedRecordShift.get(i);
     }
 
-    /** The record of the completion in the table of its file; -1 if there is none. This method is not API. */
+    /**
+     * Returns the record of the completion in the table of its file, or -1 if there is none. This method is not API.
+     */
     public int endedRecord(int i) {
         return ended(i) == NEVER ? -1 : ended(i) + columns.endedRecordShift.get(i);
     }
 
-    /** Operation {@code i} as a record. It allocates, so it is for display and models, not for loops over millions. */
+    /**
+     * Returns operation {@code i} as a record. The method allocates, so it is for display and models, not for loops
+     * over millions.
+     */
     public Operation operation(int i) {
         Objects.checkIndex(i, size());
         return new Operation(
@@ -350,8 +386,8 @@ public final class History {
     }
 
     /**
-     * Operation {@code i} with the function, key, argument, result and outcome that were recorded, free of the conventions
-     * of the built-in models. A verbatim model gets this.
+     * Returns operation {@code i} with the function, key, argument, result and outcome that were recorded, free of the
+     * conventions of the built-in models. A verbatim model gets this form.
      */
     public Operation recorded(int i) {
         Objects.checkIndex(i, size());
@@ -384,7 +420,7 @@ public final class History {
                 completedNanos(i));
     }
 
-    /** The modes that reads name, in alphabetical order; empty when no read names one. */
+    /** Returns the modes that reads name, in alphabetical order. The result is empty when no read names one. */
     public List<String> modes() {
         if (modeNames.isEmpty()) {
             return List.of();
@@ -402,7 +438,10 @@ public final class History {
                 .toList();
     }
 
-    /** Everything that is not a read, and the reads of this mode; a read that names no mode counts in each. */
+    /**
+     * Returns a history with all operations but the reads of other modes. A read that names no mode counts in every
+     * mode.
+     */
     public History withReadsOf(String mode) {
         int read = functionNames.indexOf(Operation.READ);
         int id = modeNames.indexOf(mode);
@@ -410,17 +449,17 @@ public final class History {
                 .with(origin.ofPart(other -> other.withReadsOf(mode)));
     }
 
-    /** How the history was read. This method is not API. */
+    /** Returns how the history was read. This method is not API. */
     public Origin origin() {
         return origin;
     }
 
-    /** The same with another origin. This method is not API. */
+    /** Returns a copy with another origin. This method is not API. */
     public History with(Origin other) {
         return new History(this, columns, other);
     }
 
-    /** A copy whose columns have been changed. This method is not API. */
+    /** Returns a copy whose columns have been changed. This method is not API. */
     public History rewritten(Consumer<Columns> change) {
         Columns copy = columns.copy();
         copy.ties = columns.ties;
@@ -428,7 +467,7 @@ public final class History {
         return new History(this, copy, origin);
     }
 
-    /** A copy with another key for each operation. This method is not API. */
+    /** Returns a copy with another key for each operation. This method is not API. */
     public History withKeys(IntFunction<Object> key) {
         ValueTable table = new ValueTable();
         History keyed =
@@ -436,18 +475,23 @@ public final class History {
         return new History(this, keyed.columns, new Values(table), origin);
     }
 
-    /** Null unless the events were sorted by time. This method is not API. */
+    /**
+     * Returns the clients' order among equal times, or null unless the events were sorted by time. This method is not
+     * API.
+     */
     public @Nullable EqualTimes equalTimes() {
         return columns.ties;
     }
 
-    /** The same as {@link EqualTimes#order} orders it. This method is not API. */
+    /** Returns this history as {@link EqualTimes#order} orders it. This method is not API. */
     public History withOrderOf(int client, boolean perKey) {
         EqualTimes ties = columns.ties;
         return ties == null ? this : new History(this, ties.order(columns, perKey, client), origin);
     }
 
-    /** The operations that {@code keep} accepts; positions, indexes, numbers of values and keys stay the same. */
+    /**
+     * Returns the operations that {@code keep} accepts; positions, indexes, numbers of values and keys stay the same.
+     */
     public History select(IntPredicate keep) {
         int[] rows = new int[size()];
         int kept = 0;
@@ -459,13 +503,13 @@ public final class History {
         return kept == rows.length ? this : select(Arrays.copyOf(rows, kept));
     }
 
-    /** The operations {@code rows} (ascending), as a history. */
+    /** Returns the operations {@code rows} (ascending), as a history. */
     public History select(int[] rows) {
         return new History(this, Columns.of(columns, rows), Origin.NONE);
     }
 
     /**
-     * Whether any operation observed the state. If only writes and similar operations succeeded, the history is
+     * Returns whether any operation observed the state. If only writes and similar operations succeeded, the history is
      * linearizable whatever the store holds.
      */
     public boolean hasWitness() {
@@ -474,24 +518,24 @@ public final class History {
                         || (outcome(i) == Outcome.OK && (!BLIND.contains(f(i)) || tells(i)) && !declined(i)));
     }
 
-    /** Whether an add was answered with whether the element was new. */
+    /** Returns whether an add was answered with whether the element was new. */
     private boolean tells(int i) {
         return f(i).equals("add")
                 && values.get(result(i)) instanceof Boolean
                 && !(values.get(argument(i)) instanceof Boolean);
     }
 
-    /** Whether a lock was not given, or not given back: that may happen at any time. */
+    /** Returns whether a lock was not given, or not given back, which may happen at any time. */
     private boolean declined(int i) {
         return DECLINABLE.contains(f(i)) && Boolean.FALSE.equals(values.get(result(i)));
     }
 
-    /** The operations by key, in the order in which the keys appear first. */
+    /** Returns the operations by key, in the order in which the keys appear first. */
     public Partition byKey() {
         return new Partition(this, this::key);
     }
 
-    /** All operations as one part, which has no key. */
+    /** Returns all operations as one part, which has no key. */
     public Partition asOneObject() {
         return new Partition(this, i -> NONE);
     }

@@ -19,7 +19,7 @@ public record ReadOptions(
 
     /** Where the keys of a Jepsen history are. */
     public enum Keys {
-        /** Not in the values: in a field {@code key}, or there is one object. */
+        /** The keys are not in the values: they are in a field {@code key}, or there is one object. */
         NONE,
         /** Each value is {@code [key value]}, as Jepsen's independent workloads write it. */
         INDEPENDENT,
@@ -27,34 +27,34 @@ public record ReadOptions(
         SINGLE
     }
 
-    /** Without a unit of time. */
+    /** Creates options without a unit of time. */
     public ReadOptions(@Nullable Format format, Keys keys) {
         this(format, keys, null);
     }
 
-    /** Finds the format from the content; takes values as they are. */
+    /** Returns options that find the format from the content and take values as they are. */
     public static ReadOptions detect() {
         return new ReadOptions(null, Keys.NONE);
     }
 
-    /** The same for a known format: a file in another format is rejected. */
+    /** Returns a copy for a known format. A file in another format is rejected. */
     public ReadOptions as(Format known) {
         return new ReadOptions(known, keys, timeUnit);
     }
 
-    /** The same with each value read as {@code [key value]}. */
+    /** Returns a copy that reads each value as {@code [key value]}. */
     public ReadOptions independent() {
         return new ReadOptions(format, Keys.INDEPENDENT, timeUnit);
     }
 
-    /** The same with key fields ignored, as Knossos ignores them. */
+    /** Returns a copy that ignores key fields, as Knossos does. */
     public ReadOptions singleKey() {
         return new ReadOptions(format, Keys.SINGLE, timeUnit);
     }
 
     /**
-     * The options that {@link Histories#read(Path, ReadOptions)} applies to this file. The history of a Jepsen run has
-     * independent keys if the run has a directory {@code independent}.
+     * Returns the options that {@link Histories#read(Path, ReadOptions)} applies to this file. The history of a Jepsen
+     * run has independent keys if the run has a directory {@code independent}.
      */
     public ReadOptions forFile(Path file) {
         String name = String.valueOf(file.getFileName());

@@ -48,7 +48,7 @@ public final class Recorder implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition wanted = lock.newCondition();
     private final Condition written = lock.newCondition();
-    // All of the following under the lock.
+    // The lock guards all of the following fields.
     private final @Nullable HistoryBuilder builder;
     private int events;
     private int handles;
@@ -69,7 +69,7 @@ public final class Recorder implements AutoCloseable {
             @Nullable String node,
             boolean isFinal) {}
 
-    /** Whether the history is kept in memory as well. */
+    /** The choice of whether the history is kept in memory as well. */
     public enum Memory {
         KEEP,
         FORGET
@@ -88,12 +88,18 @@ public final class Recorder implements AutoCloseable {
         writer.setDaemon(true);
     }
 
-    /** A recorder into {@code file}, which is emptied; {@code nanos} is the run's clock, ns since its start. */
+    /**
+     * Returns a recorder that writes to {@code file}, which is emptied. {@code nanos} is the run's clock, in
+     * nanoseconds since its start.
+     */
     public static Recorder create(Path file, LongSupplier nanos) throws IOException {
         return create(file, nanos, Memory.KEEP, event -> {});
     }
 
-    /** The same with a {@code follower} that receives every client event. */
+    /**
+     * Returns a recorder like {@link #create(Path, LongSupplier)}, with a {@code follower} that receives every client
+     * event.
+     */
     public static Recorder create(Path file, LongSupplier nanos, Memory memory, Consumer<RecordedEvent> follower)
             throws IOException {
         Recorder recorder = new Recorder(file, nanos, memory, follower);
@@ -116,7 +122,10 @@ public final class Recorder implements AutoCloseable {
         return invoke(new Open(process, f, key, argument, mode, node, false));
     }
 
-    /** The same for a read of the test's {@linkplain History#isFinal final phase}. */
+    /**
+     * Records the invocation of a read of the test's {@linkplain History#isFinal final phase}, and returns the handle
+     * for its completion.
+     */
     public int invokeFinalRead(int process, @Nullable Object key, @Nullable String mode, @Nullable String node) {
         return invoke(new Open(process, Operation.READ, key, null, mode, node, true));
     }
@@ -149,11 +158,11 @@ public final class Recorder implements AutoCloseable {
     }
 
     /**
-     * The operation succeeded.
+     * Records that the operation succeeded.
      *
      * @param result what was returned; a read of an absent key returned null, and a cas that returned false is a
-     *     mismatch to the built-in models. Any other result of a write or cas is not recorded, because their completions
-     *     repeat the argument; give a write that returns the previous value another name
+     *     mismatch to the built-in models. Any other result of a write or cas is not recorded, because their
+     *     completions repeat the argument; give a write that returns the previous value another name
      * @param version the version the server returned, -1 without one
      * @param node the node that responded; null for the one that the request was sent to
      */
@@ -178,7 +187,10 @@ public final class Recorder implements AutoCloseable {
                 });
     }
 
-    /** The open operation was sent more than once. Its completion gets {@code causes} as the field {@code resent}. */
+    /**
+     * Records that the open operation was sent more than once. Its completion gets {@code causes} as the field
+     * {@code resent}.
+     */
     public void resent(int handle, String causes) {
         locked(() -> {
             resent.put(handle, causes);
@@ -193,7 +205,7 @@ public final class Recorder implements AutoCloseable {
         });
     }
 
-    /** The operation definitely failed. */
+    /** Records that the operation definitely failed. */
     public void fail(int handle, @Nullable String error, @Nullable String node) {
         complete(handle, "fail", -1, node, (to, operation) -> to.fail(operation.process, error), operation -> {
             boolean differed = operation.f.equals(Operation.CAS) && Operation.MISMATCH.equals(error);
@@ -202,7 +214,7 @@ public final class Recorder implements AutoCloseable {
         });
     }
 
-    /** A cas failed because the value differed from the expected one; it was {@code actual}. */
+    /** Records that a cas failed because the value was {@code actual} instead of the expected one. */
     public void refuse(int handle, @Nullable Object actual, long version, @Nullable String node) {
         complete(
                 handle,
@@ -217,7 +229,10 @@ public final class Recorder implements AutoCloseable {
                 });
     }
 
-    /** Indeterminate: it may take effect at any later time, or never. The process must not be used again. */
+    /**
+     * Records that the operation is indeterminate: it may take effect at any later time, or never. The process must not
+     * be used again.
+     */
     public void info(int handle, @Nullable String error, @Nullable String node) {
         complete(handle, "info", -1, node, (to, operation) -> to.info(operation.process, error), operation -> {
             tell(RecordedEvent.Type.INFO, operation, null);
@@ -243,9 +258,10 @@ public final class Recorder implements AutoCloseable {
     }
 
     /**
-     * Everything recorded so far. Copies the columns: some 60 bytes an operation, while clients wait.
+     * Returns everything recorded so far. The method copies the columns, some 60 bytes an operation, while clients
+     * wait.
      *
-     * @throws IllegalStateException if it is not kept in memory
+     * @throws IllegalStateException if the history is not kept in memory
      */
     public History snapshot() {
         HistoryBuilder kept = builder;
@@ -255,7 +271,7 @@ public final class Recorder implements AutoCloseable {
         return locked(kept::snapshot);
     }
 
-    /** How many events have been recorded. */
+    /** Returns how many events have been recorded. */
     public int events() {
         return locked(() -> events);
     }
@@ -335,7 +351,7 @@ public final class Recorder implements AutoCloseable {
             }
             return result;
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // the stream is in memory
+            throw new UncheckedIOException(e); // The stream is in memory, so it does not fail.
         } finally {
             lock.unlock();
         }

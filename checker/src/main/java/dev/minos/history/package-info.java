@@ -3,8 +3,8 @@
  * ({@link dev.minos.history.HistoryBuilder}), recorded while it happens ({@link dev.minos.history.Recorder}) and in
  * files ({@link dev.minos.history.Histories}).
  *
- * <p>Any package may depend on it. It depends on nothing but Jackson's streaming core and Commons IO, and is independent
- * of the checkers.
+ * <p>Any package may depend on this one. This package depends on nothing but Jackson's streaming core and Commons IO,
+ * and is independent of the checkers.
  */
 @NullMarked
 package dev.minos.history;

@@ -1,4 +1,7 @@
-/** The engines of each built-in model. The sub-packages implement them. Start at {@link Engines}. Not API. */
+/**
+ * The engines of each built-in model. The sub-packages implement them. Start at {@link Engines}. The package is not
+ * API.
+ */
 @NullMarked
 package dev.minos.checker.internal;
 

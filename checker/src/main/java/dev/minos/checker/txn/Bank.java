@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks Jepsen's bank histories: transfers move money between accounts, so every {@code read} of all balances has the
- * same total. A read returns a map from accounts to balances, or a list of balances. Thread-safe.
+ * same total. A read returns a map from accounts to balances, or a list of balances. The class is thread-safe.
  */
 public final class Bank {
     private static final String WRONG_TOTAL = "wrong-total";
@@ -33,12 +33,12 @@ public final class Bank {
      * @param negativeBalances whether a balance may be below zero
      */
     public record Options(@Nullable Long total, boolean negativeBalances) {
-        /** Any constant total, and no negative balance. */
+        /** Returns the default options, which allow any constant total and no negative balance. */
         public static Options defaults() {
             return new Options(null, false);
         }
 
-        /** The same with a known total. */
+        /** Returns a copy with a known total. */
         public Options withTotal(long known) {
             return new Options(known, negativeBalances);
         }
@@ -46,7 +46,7 @@ public final class Bank {
 
     private Bank() {}
 
-    /** Checks with {@link Options#defaults}. */
+    /** Checks the history with {@link Options#defaults}. */
     public static CheckResult check(History history) {
         return check(history, Options.defaults());
     }
@@ -62,7 +62,10 @@ public final class Bank {
         return check(history, options, CheckOptions.defaults());
     }
 
-    /** The same with the timeout and the ignored doubts of {@code limits}. */
+    /**
+     * Checks the history like {@link #check(History, Options)}, with the timeout and the ignored doubts of
+     * {@code limits}.
+     */
     public static CheckResult check(History history, Options options, CheckOptions limits) {
         long start = System.nanoTime();
         CheckResult result = Doubts.applied(
@@ -103,7 +106,7 @@ public final class Bank {
         }
         Long known = options.total();
         BigDecimal total = known == null ? reads.initialTotal() : BigDecimal.valueOf(known);
-        // What a wrong total is compared with, unless the total is known: the latest read with the right one.
+        // Unless the total is known, a wrong total is compared with the latest read that has the right one.
         Evidence reference = known == null ? reads.firstWitness(total) : null;
         if (known == null && reference == null) {
             return CheckResult.unknown("there is nothing to check: no read returned an account");

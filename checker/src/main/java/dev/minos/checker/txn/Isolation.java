@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks which isolation levels a history of transactions satisfies. Valid means proved. Thread-safe.
+ * Checks which isolation levels a history of transactions satisfies. Valid means proved. The class is thread-safe.
  *
  * <pre>{@code
  * IsolationResult found = Isolation.check(
@@ -35,7 +35,7 @@ public final class Isolation {
     }
 
     /**
-     * The same for keys that do not start as nil.
+     * Checks the transactions of a history whose keys do not start as nil.
      *
      * @param initial gives the initial value of each key, such as {@code key -> 0}; for a list, its first elements
      * @throws MalformedTransactionException also if the initial value of a register is both written and read

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** What {@link Isolation#check} found. Immutable. */
+/** What {@link Isolation#check} found. Instances are immutable. */
 public final class IsolationResult {
     private final List<IsolationLevel> requested;
     private final Map<IsolationLevel, Validity> verdicts;
@@ -31,7 +31,11 @@ public final class IsolationResult {
     private final int keys;
     private final boolean vacuous;
 
-    /** @param rules applies the rules of doubt to the result as read */
+    /**
+     * Creates the result of a check that has seen all transactions.
+     *
+     * @param rules applies the rules of doubt to the result as read
+     */
     IsolationResult(
             Observations seen,
             List<IsolationLevel> requested,
@@ -61,7 +65,7 @@ public final class IsolationResult {
         vacuous = !seen.hasReads();
     }
 
-    /** Of a check that ended before it had seen all transactions. */
+    /** Creates the result of a check that ended before it had seen all transactions. */
     IsolationResult(List<IsolationLevel> requested, String reason) {
         this.requested = List.copyOf(requested);
         this.reason = reason;
@@ -74,7 +78,7 @@ public final class IsolationResult {
         vacuous = false;
     }
 
-    /** The number of anomalies of each listed name; empty if all are listed. */
+    /** Returns the number of anomalies of each listed name. The result is empty if all are listed. */
     private static List<String> counts(List<Anomaly> listed, Map<String, Integer> direct) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         listed.forEach(anomaly -> counts.merge(anomaly.name(), 1, Integer::sum));
@@ -87,16 +91,16 @@ public final class IsolationResult {
     }
 
     /**
-     * The verdict for all requested levels together, with the anomalies that they forbid: one cycle for each name, and
-     * at most ten of any other name. It is unknown if the history {@link #isVacuous}. Its details are {@code holds},
-     * {@code not} and {@code undecided}, and {@code found}, such as "13 G1a", if there are more anomalies than it lists. It
-     * warns of a transaction that misses its own write. A {@link Doubt} makes it unknown.
+     * Returns the verdict for all requested levels together, with the anomalies that they forbid: one cycle for each
+     * name, and at most ten of any other name. It is unknown if the history {@link #isVacuous}. Its details are
+     * {@code holds}, {@code not} and {@code undecided}, and {@code found}, such as "13 G1a", if there are more
+     * anomalies than it lists. It warns of a transaction that misses its own write. A {@link Doubt} makes it unknown.
      */
     public CheckResult result() {
         return result(CheckOptions.defaults());
     }
 
-    /** The same, but for the doubts that these options ignore. */
+    /** Returns the verdict like {@link #result()}, but without the doubts that the options ignore. */
     public CheckResult result(CheckOptions options) {
         return rules.apply(asRead(options), options);
     }
@@ -119,22 +123,25 @@ public final class IsolationResult {
         return result;
     }
 
-    /** Whether no ok transaction reads, so that any store would pass. */
+    /** Returns whether no ok transaction reads, so that any store would pass. */
     public boolean isVacuous() {
         return vacuous;
     }
 
-    /** How many keys the transactions use. */
+    /** Returns how many keys the transactions use. */
     public int keys() {
         return keys;
     }
 
-    /** The verdict for one level, requested or not. */
+    /** Returns the verdict for one level, requested or not. */
     public Validity validity(IsolationLevel level) {
         return verdicts.getOrDefault(level, Validity.UNKNOWN);
     }
 
-    /** Among Elle's decided levels and the requested ones, those that hold and that no other such level implies. */
+    /**
+     * Returns the levels that hold and that no other holding level implies, among Elle's decided levels and the
+     * requested ones.
+     */
     public List<IsolationLevel> strongestHolding() {
         List<IsolationLevel> all = levels(Validity.VALID);
         return all.stream()
@@ -142,7 +149,10 @@ public final class IsolationResult {
                 .toList();
     }
 
-    /** Among Elle's decided levels and the requested ones, those that are refuted and imply no other such level. */
+    /**
+     * Returns the levels that are refuted and imply no other refuted level, among Elle's decided levels and the
+     * requested ones.
+     */
     public List<IsolationLevel> weakestRefuted() {
         List<IsolationLevel> all = levels(Validity.INVALID);
         return all.stream()
@@ -150,17 +160,20 @@ public final class IsolationResult {
                 .toList();
     }
 
-    /** Among Elle's decided levels and the requested ones, those that are unknown. */
+    /** Returns the levels that are unknown, among Elle's decided levels and the requested ones. */
     public List<IsolationLevel> undecided() {
         return levels(Validity.UNKNOWN);
     }
 
-    /** The names of the anomalies, sorted, each once. */
+    /** Returns the names of the anomalies, sorted, each once. */
     public List<String> anomalyTypes() {
         return anomalies.stream().map(Anomaly::name).distinct().sorted().toList();
     }
 
-    /** Programs read these lists as Elle's, so a level that Elle lacks appears only on request. */
+    /**
+     * Returns the levels with this verdict. Programs read these lists as Elle's, so a level that Elle lacks appears
+     * only on request.
+     */
     private List<IsolationLevel> levels(Validity validity) {
         List<IsolationLevel> decided = IsolationLevel.decided().stream()
                 .filter(level -> level != IsolationLevel.STRONG_SESSION_CAUSAL)

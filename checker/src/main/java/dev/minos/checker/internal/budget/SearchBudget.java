@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * What an engine may still spend on one key: time, memory and steps. Engines call {@link #step} inside every loop that
  * can grow and {@link #reserve} before they grow a table, so neither a deadline nor the memory cap can be overrun by a
- * single long step. One thread.
+ * single long step. Instances are for one thread.
  */
 public final class SearchBudget {
-    /** The search has to give up. */
+    /** Thrown when a search has to give up. */
     public static final class Exceeded extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -24,18 +24,18 @@ public final class SearchBudget {
             this.limit = limit;
         }
 
-        /** For a cause that no option changes. */
+        /** Creates the exception for a cause that no option changes. */
         public Exceeded(String reason) {
             super(reason, null, false, false);
             this.limit = null;
         }
 
-        /** Words that fit after "because". */
+        /** Returns the reason, in words that fit after "because". */
         public String reason() {
             return String.valueOf(getMessage());
         }
 
-        /** The UNKNOWN that results. */
+        /** Returns the UNKNOWN finding that results from giving up. */
         public Finding finding() {
             return limit == null ? Finding.unknown(reason()) : Finding.unknown(limit);
         }
@@ -61,23 +61,23 @@ public final class SearchBudget {
         this.stepsLeft = steps;
     }
 
-    /** Time, memory and steps without end. */
+    /** Returns a budget without limits on time, memory or steps. */
     public static SearchBudget unlimited() {
         return new SearchBudget(() -> 0, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, null);
     }
 
-    /** {@code deadline} is a moment of {@code nanos}. */
+    /** Returns a budget with a deadline and a memory limit. The deadline is a moment of the clock {@code nanos}. */
     public static SearchBudget until(LongSupplier nanos, long deadline, long bytes) {
         return new SearchBudget(nanos, deadline, bytes, Long.MAX_VALUE, null);
     }
 
-    /** Only a time limit, from now on. */
+    /** Returns a budget that has only a time limit, which starts now. */
     public static SearchBudget of(Duration timeout) {
         long start = System.nanoTime();
         return until(() -> System.nanoTime() - start, TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE);
     }
 
-    /** The same budget, which also ends when {@code shared} passes; null never does. */
+    /** Returns a copy that also ends when {@code shared} passes. A null cutoff never passes. */
     public SearchBudget withCutoff(@Nullable Cutoff shared) {
         return new SearchBudget(nanos, deadline, bytesAllowed - bytesUsed, stepsLeft, shared);
     }
@@ -96,25 +96,28 @@ public final class SearchBudget {
         return new SearchBudget(nanos, now + allowed, bytesAllowed - bytesUsed, Long.MAX_VALUE, null);
     }
 
-    /** The same deadline and memory, at most {@code steps} steps. */
+    /** Returns a budget with this deadline, the memory that is left, and at most {@code steps} steps. */
     public SearchBudget withSteps(long steps) {
         return new SearchBudget(nanos, deadline, bytesAllowed - bytesUsed, steps, cutoff);
     }
 
-    /** At least {@code moreNanos} from now, even if the deadline is nearer, and at most {@code steps}: for a last look. */
+    /**
+     * Returns a budget for a last attempt, with at most {@code steps} steps. It lasts at least {@code moreNanos} from
+     * now, even if this budget's deadline is nearer.
+     */
     public SearchBudget atLeast(long moreNanos, long steps) {
         long soonest = nanos.getAsLong() + moreNanos;
         long later = deadline == Long.MAX_VALUE || deadline - soonest > 0 ? deadline : soonest;
         return new SearchBudget(nanos, later, bytesAllowed - bytesUsed, steps, null);
     }
 
-    /** How many steps were taken. */
+    /** Returns how many steps were taken. */
     public long steps() {
         return stepsGiven - Math.max(0, stepsLeft);
     }
 
     /**
-     * Steps that were taken within a budget made of this one.
+     * Charges the steps that were taken within a budget derived from this one.
      *
      * @throws Exceeded when nothing is left
      */
@@ -126,7 +129,7 @@ public final class SearchBudget {
     }
 
     /**
-     * One step of a search. Looks at the clock now and then.
+     * Charges one step of a search, and reads the clock now and then.
      *
      * @throws Exceeded when nothing is left
      */
@@ -140,7 +143,7 @@ public final class SearchBudget {
         }
     }
 
-    /** Looks at the clock now. */
+    /** Throws {@link Exceeded} if the deadline or the cutoff has passed, or the thread is interrupted. */
     public void look() {
         long now = nanos.getAsLong();
         if (now - deadline > 0 && deadline != Long.MAX_VALUE) {
@@ -155,9 +158,9 @@ public final class SearchBudget {
     }
 
     /**
-     * Before a table grows by so many bytes.
+     * Reserves memory before a table grows by so many bytes.
      *
-     * @throws Exceeded when they are not there, or time is over
+     * @throws Exceeded when the bytes exceed the limit, or time is over
      */
     public void reserve(long bytes) {
         look();
@@ -168,7 +171,8 @@ public final class SearchBudget {
     }
 
     /**
-     * Before arrays of so many bytes are replaced by copies of twice the size: both exist while they are copied.
+     * Reserves memory before arrays of so many bytes are replaced by copies of twice the size. Both exist while they
+     * are copied.
      *
      * @throws Exceeded when there is no room for both, or time is over
      */

@@ -1,4 +1,4 @@
-/** The time, memory and steps that a search may spend. Not API. */
+/** The time, memory and steps that a search may spend. The package is not API. */
 @NullMarked
 package dev.minos.checker.internal.budget;
 

@@ -26,8 +26,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates the keys of a recorded history of a register model into normal form (docs/design/checker.md, "Normal form").
- * Linear in the key's operations. One thread; each deciding thread has its own.
+ * Translates the keys of a recorded history of a register model into normal form (docs/design/checker.md, "Normal
+ * form"). The time is linear in the key's operations. Each deciding thread has its own instance.
  */
 public final class KeyHistories {
     private static final byte READ = 0;
@@ -45,14 +45,14 @@ public final class KeyHistories {
     /** The history's numbers of the initial values that occur in it. */
     private final Map<Object, Integer> initialNumbers;
 
-    /** The key's number of a value plus one, 0 for one that it has not met. */
+    /** For each value of the history, its number within the current key; 0 if the key has not met it. */
     private final int[] local;
 
     private int[] met = new int[16];
     private int metCount;
     private int values;
 
-    /** Keeps the compiler from dropping {@link History#prefetch}. */
+    /** The result of {@link History#prefetch}, which is stored so that the compiler does not drop the call. */
     int prefetched;
 
     public KeyHistories(History history, Partition partition, FailedCas failedCas, Model<?> model) {
@@ -85,7 +85,7 @@ public final class KeyHistories {
         return numbers;
     }
 
-    /** What the part's key holds before its first operation. */
+    /** Returns what the part's key holds before its first operation. */
     private @Nullable Object initialValue(int part) {
         return initialValues.of(PartCheck.key(history, partition, part));
     }
@@ -113,12 +113,14 @@ public final class KeyHistories {
         }
     }
 
-    /** Part {@code part} in normal form; its {@code source} numbers are operations of the history. */
+    /** Returns part {@code part} in normal form; its {@code source} numbers are operations of the history. */
     public KeyHistory of(int part) {
         return of(part, op -> true);
     }
 
-    /** The same without self-contradictory cas mismatches, which imply nothing about the state. */
+    /**
+     * Returns a part in normal form without its self-contradictory cas mismatches, which imply nothing about the state.
+     */
     public KeyHistory credible(int part) {
         return of(part, op -> !contradictsItself(op));
     }
@@ -140,8 +142,9 @@ public final class KeyHistories {
     }
 
     /**
-     * An operation of the part that no state explains: a cas that failed because the value differed from the expected
-     * one, which reports that it was the expected one. -1 if there is none. In normal form it is only the read.
+     * Returns an operation of the part that no state explains: a cas that failed because the value differed from the
+     * expected one, which reports that it was the expected one. Returns -1 if there is none. The normal form has only
+     * the read of such a cas.
      */
     public int contradictoryRefusal(int part) {
 
@@ -167,12 +170,12 @@ public final class KeyHistories {
         };
     }
 
-    /** A cas from a value to itself. */
+    /** Returns whether a cas goes from a value to itself. */
     private boolean idle(int op) {
         return history.expected(op) == history.argument(op);
     }
 
-    /** A failed cas that observed a mismatch. */
+    /** Returns whether a failed cas observed a mismatch. */
     private boolean saw(int op) {
         return switch (failedCas) {
             case MISMATCH -> history.refused(op);
@@ -181,7 +184,10 @@ public final class KeyHistories {
         };
     }
 
-    /** {@code initial} is the history's number of the initial value, -1 if it has no such value. */
+    /**
+     * Returns the operations in normal form. {@code initial} is the history's number of the initial value, or -1 if the
+     * history has no such value.
+     */
     private KeyHistory translate(int[] source, int initial) {
         int n = source.length;
         byte[] guard = new byte[n];
@@ -194,7 +200,7 @@ public final class KeyHistories {
                 update(source[k], k, guard, guarded, effect);
             }
         } finally {
-            forget(); // Also when memory ran out: the next key must not meet this one's numbers.
+            forget(); // Even if memory ran out, the next key must not meet this key's numbers.
         }
         int[] invoked = new int[n];
         int[] completed = new int[n];
@@ -231,7 +237,7 @@ public final class KeyHistories {
     }
 
     private int value(int id) {
-        if (id <= 0) { // Values.NULL, or no value at all
+        if (id <= 0) { // The id is Values.NULL, or there is no value at all.
             return ABSENT;
         }
         if (local[id] == 0) {

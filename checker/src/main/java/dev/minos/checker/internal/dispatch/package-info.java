@@ -1,4 +1,4 @@
-/** Splits a history by key, picks an engine for each part and merges the verdicts. Not API. */
+/** Splits a history by key, picks an engine for each part and merges the verdicts. The package is not API. */
 @NullMarked
 package dev.minos.checker.internal.dispatch;
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out which words of a field acknowledge an update: those of successful reads, and for each kind of write the one
- * whose writes are read most. A pass is checked again with every other word as a refusal. One thread.
+ * whose writes are read most. A pass is checked again with every other word as a refusal. Instances are for one thread.
  */
 final class Acknowledgements {
     /** An unused field may describe the request, so its word is taken for harmless once so many of its writes were read. */
@@ -31,7 +31,7 @@ final class Acknowledgements {
     private final FieldWords field;
     private final Set<String> usual;
 
-    /** By function, the successful updates with each word. */
+    /** The successful updates with each word, by function. */
     private final Map<Integer, Map<String, BitSet>> updates = new LinkedHashMap<>();
 
     Acknowledgements(Question question, FieldWords field, Map<String, BitSet> byWord, Set<String> usual) {
@@ -68,9 +68,10 @@ final class Acknowledgements {
     }
 
     /**
-     * A query that found nothing may still show a value, such as the one that its client expected. So data vouches only for
-     * the word of most queries, one beside a stated outcome, and one that a key outlives. A flag that is false needs the
-     * majority, and a second query.
+     * Returns a doubt if a word of queries that show data may mean that nothing was found. A query that found nothing
+     * may still show a value, such as the one that its client expected. So data vouches only for the word of most
+     * queries, one beside a stated outcome, and one that a key outlives. A flag that is false needs the majority, and a
+     * second query.
      */
     private @Nullable Doubt ofEchoes(Map<String, BitSet> byWord) {
         BitSet withData = evidence.where(evidence::returnsData);
@@ -91,7 +92,7 @@ final class Acknowledgements {
         return null;
     }
 
-    /** Whether the word is the one that acknowledges some kind of write. */
+    /** Returns whether the word is the one that acknowledges some kind of write. */
     boolean isOfWrites(String word) {
         return updates.values().stream()
                 .anyMatch(words -> role(words) == Role.WRITE && best(words).equals(word));
@@ -153,12 +154,12 @@ final class Acknowledgements {
         return null;
     }
 
-    /** Whether each key has the word once, like 201, and at most once more for each delete. */
+    /** Returns whether each key has the word once, like 201, and at most once more for each delete. */
     private boolean marksCreation(String word, Map<String, BitSet> words) {
         Map<Integer, int[]> byKey = new HashMap<>();
         BitSet marked = words.getOrDefault(word, new BitSet());
         for (int op = 0; op < history.size(); op++) {
-            // The count, and its least and greatest value.
+            // Each key has the count of the word, and the least and greatest count that fit.
             int[] counts = byKey.computeIfAbsent(history.key(op), first -> new int[] {0, 1, 1});
             counts[0] += marked.get(op) ? 1 : 0;
             counts[1] = history.outcome(op) == Outcome.INFO || evidence.role(op) == Role.CAS ? 0 : counts[1];
@@ -173,7 +174,10 @@ final class Acknowledgements {
                         .allMatch(counts -> counts[1] <= counts[0] && counts[0] <= counts[2]);
     }
 
-    /** A cas or a delete may report what it found. Of two words of a delete, it is enough that one fits absent keys. */
+    /**
+     * Returns a doubt if a word of a cas or a delete may be a response that reverses the pass. A cas or a delete may
+     * report what it found. Of two words of a delete, it is enough that one fits absent keys.
+     */
     private @Nullable Doubt ofResponses(Doubt.Kind kind, Map<String, BitSet> words) {
         boolean isOfCas = role(words) == Role.CAS;
         Doubt rarest = null;

@@ -26,10 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Searches for meanings of unused words, and for a key, under which a violation disappears. Each step reads one word of
- * the present counterexample in another way. No step weakens an operation that the file or a word acknowledges. One thread.
+ * the present counterexample in another way. No step weakens an operation that the file or a word acknowledges.
+ * Instances are for one thread.
  *
- * <p>The search may have to give up. Then the violation stands only if it remains when every operation with such a word is
- * indeterminate, which allows all that any of the readings does.
+ * <p>The search may have to give up. Then the violation stands only if it remains when every operation with such a word
+ * is indeterminate, which allows all that any of the readings does.
  */
 final class Acquittals {
     private static final int MOST_TRIALS = 64;
@@ -40,7 +41,7 @@ final class Acquittals {
     private final List<WordReading> readings = new ArrayList<>();
     private final Set<Set<WordReading>> tried = new HashSet<>();
 
-    /** Whether some reading stands for several words, which may have different meanings. */
+    /** True if some reading stands for several words, which may have different meanings. */
     private boolean hasMergedWords;
 
     /**
@@ -98,7 +99,10 @@ final class Acquittals {
         return null;
     }
 
-    /** {@link #find} covers the results too, unless it is not called. */
+    /**
+     * Returns a doubt about unused results if doubts about fields are ignored. Otherwise the rule that calls
+     * {@link #find} covers the results too.
+     */
     static @Nullable Doubt ofResultsAlone(Question question) {
         return question.ignores(FIELDS) ? find(question) : null;
     }
@@ -130,12 +134,12 @@ final class Acquittals {
         }
     }
 
-    /** Whether the word is a result of queries that is unlike every written value, and so may be an error. */
+    /** Returns whether the word is a result of queries that is unlike every written value, and so may be an error. */
     private boolean isNoData(FieldWords field, BitSet ops) {
         return !field.isUnused() && ops.stream().allMatch(evidence::returnsForeignWord);
     }
 
-    /** A word that is no fault may say what an operation found. */
+    /** Adds the readings in which a word that is no fault says what an operation found. */
     private void supposeResponse(FieldWords field, BitSet ops, boolean isUsual, boolean hasWrites) {
         int first = ops.nextSetBit(0);
         BitSet compareAndSets = HistoryFacts.among(ops, op -> evidence.role(op) == Role.CAS);
@@ -152,7 +156,10 @@ final class Acquittals {
         }
     }
 
-    /** A flag of success is false after a timeout too. An error tells such operations from the other failures. */
+    /**
+     * Adds the readings in which failed updates are indeterminate. A flag of success is false after a timeout too. An
+     * error tells such operations from the other failures.
+     */
     private void supposeTimeouts() {
         BitSet failed = evidence.where(op -> history.ground(op) == Ground.FLAG && history.outcome(op) == Outcome.FAIL);
         FieldWords errors = new FieldWords("error", false, history::error);
@@ -170,7 +177,7 @@ final class Acquittals {
         }
     }
 
-    /** Null if the violation remains under all readings. */
+    /** Returns the readings that put the violation in doubt, or null if it remains under all readings. */
     private @Nullable Lead search(History read, CheckResult violation) {
         tried.clear();
         Lead lead = explain(read, violation, List.of());
@@ -185,7 +192,10 @@ final class Acquittals {
         return question.check(weakest).validity() == Validity.INVALID ? null : lead;
     }
 
-    /** Extends the readings that were {@code made} until the history passes or a limit is reached; null if neither happens. */
+    /**
+     * Extends the readings that were {@code made} until the history passes or a limit is reached. Returns null if
+     * neither happens.
+     */
     private @Nullable Lead explain(History read, CheckResult result, List<WordReading> made) {
         if (result.validity() != Validity.INVALID || readings.isEmpty()) {
             return Question.isRefuted(result) ? null : new Lead(made, result.validity() == Validity.VALID);
@@ -218,7 +228,10 @@ final class Acquittals {
         return null;
     }
 
-    /** A word that only compare-and-sets have may mean a failure only if another word is left for their successes. */
+    /**
+     * Returns whether the readings leave a cas that succeeded, where one is needed. A word that only compare-and-sets
+     * have may mean a failure only if another word is left for their successes.
+     */
     private boolean keepsACas(List<WordReading> made) {
         BitSet left = evidence.where(op -> history.outcome(op) == Outcome.OK && evidence.role(op) == Role.CAS);
         made.forEach(reading -> left.andNot(reading.ops()));
@@ -228,7 +241,9 @@ final class Acquittals {
                                 && one.ops().stream().allMatch(op -> evidence.role(op) == Role.CAS));
     }
 
-    /** Asks about one word at a time, so that each answer is true or false as a whole. */
+    /**
+     * Returns the doubt for a lead. It asks about one word at a time, so that each answer is true or false as a whole.
+     */
     private Doubt ask(Lead lead) {
         WordReading first = lead.readings.get(0);
         Validity then = lead.passes && lead.readings.size() == 1 ? Validity.VALID : Validity.UNKNOWN;

@@ -27,16 +27,16 @@ import org.jspecify.annotations.Nullable;
  * finds, it raises itself with {@link #raise}.
  */
 public final class Doubts {
-    /** What is checked. */
+    /** The kind of guarantee that is checked. */
     public enum Guarantee {
         LINEARIZABILITY,
-        /** A model's invariant, or a staleness bound. */
+        /** The guarantee is a model's invariant, or a staleness bound. */
         WEAKER,
         ISOLATION,
         BANK
     }
 
-    /** Decides another history, or the same with other options. */
+    /** Decides another history, or the same history with other options. */
     public interface Check {
         CheckResult apply(History history, CheckOptions options);
 
@@ -46,9 +46,15 @@ public final class Doubts {
         }
     }
 
-    /** @param finder returns null if there is no doubt */
+    /**
+     * A rule that looks for one kind of doubt about one verdict.
+     *
+     * @param finder returns null if there is no doubt
+     */
     private record Rule(Doubt.Kind kind, Validity about, Function<Question, @Nullable Doubt> finder) {
-        /** For a doubt that only {@code --ignore-doubt} settles; the finder returns its evidence. */
+        /**
+         * Returns a rule for a doubt that only {@code --ignore-doubt} settles. The finder returns the doubt's evidence.
+         */
         static Rule of(Doubt.Kind kind, Validity about, Function<Question, @Nullable String> finder) {
             return new Rule(kind, about, finder.andThen(text -> text == null ? null : new Doubt(kind, about, text)));
         }
@@ -105,7 +111,9 @@ public final class Doubts {
         return question.result;
     }
 
-    /** A doubt that is ignored, or is about another verdict, is only a warning. */
+    /**
+     * Returns the result with a doubt. A doubt that is ignored, or is about another verdict, becomes only a warning.
+     */
     public static CheckResult raise(Doubt doubt, CheckResult result, CheckOptions options) {
         return doubt.about() == result.validity() && !options.ignoredDoubts().contains(doubt.kind())
                 ? result.withDoubt(doubt)

@@ -23,10 +23,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Models ignore failed operations, but many tests record a response such as "not found" as an error. An error is a fault if
- * an update has it beside a stated {@code info}, or if two of three signs agree: writes share it, a key outlives it, and the
- * history reports absence in another way. A bare {@code fail} needs only the first sign. This checks a pass again with every
- * other error as a response.
+ * Models ignore failed operations, but many tests record a response such as "not found" as an error. An error is a
+ * fault if an update has it beside a stated {@code info}, or if two of three signs agree: writes share it, a key
+ * outlives it, and the history reports absence in another way. A bare {@code fail} needs only the first sign. This
+ * class checks a pass again with every other error as a response.
  */
 final class FailedOperations {
     private final Question question;
@@ -54,7 +54,10 @@ final class FailedOperations {
         return null;
     }
 
-    /** A stated {@code info} and a rule are settled. A {@code fail} only says that there was no effect. */
+    /**
+     * Returns whether an unsuccessful operation may have had a response. A stated {@code info} and a rule are settled.
+     * A {@code fail} only says that there was no effect.
+     */
     private static boolean isOpen(History history, int op) {
         Outcome outcome = history.outcome(op);
         return outcome != Outcome.OK
@@ -169,7 +172,10 @@ final class FailedOperations {
         return evidence.role(op) != Role.CAS || history.outcome(op) == Outcome.INFO || stated == FailedCas.MISMATCH;
     }
 
-    /** An operation without any completion shows nothing about the words of the others. */
+    /**
+     * Returns whether the operation shows that its word is a fault. An operation without any completion shows nothing
+     * about the words of the others.
+     */
     private boolean showsFault(int op, String word) {
         Role role = evidence.role(op);
         return (role == Role.WRITE || (role != Role.QUERY && isStatedInfo(op)))
@@ -180,7 +186,10 @@ final class FailedOperations {
         return history.outcome(op) == Outcome.INFO && !isOpen(history, op);
     }
 
-    /** The writes among these, if several have the word in place of an outcome and no write was acknowledged. */
+    /**
+     * Returns the writes of the group if several have the word in place of an outcome and no write was acknowledged.
+     * Otherwise the result is empty.
+     */
     private BitSet unacknowledged(BitSet group) {
         BitSet writes = HistoryFacts.among(
                 group,
@@ -192,8 +201,8 @@ final class FailedOperations {
     }
 
     /**
-     * Whether a key returns data after one of these failures, and no write began in between. Unlike {@link
-     * HistoryFacts#isOutlived}, this allows writes that overlap the failure, which a busy key always has.
+     * Returns whether a key returns data after one of these failures, and no write began in between. Unlike
+     * {@link HistoryFacts#isOutlived}, this method allows writes that overlap the failure, which a busy key always has.
      */
     private boolean isReadAgain(BitSet failed) {
         BitSet failing = new BitSet();
@@ -210,7 +219,10 @@ final class FailedOperations {
         return false;
     }
 
-    /** Whether the history reports keys that were never written with nil, or with an error that is not among these. */
+    /**
+     * Returns whether the history reports keys that were never written with nil, or with an error that is not among
+     * these.
+     */
     private boolean reportsAbsenceOtherwise(BitSet failed, BitSet noAbsence) {
         BitSet written = new BitSet();
         BitSet deleted = new BitSet();
@@ -232,7 +244,10 @@ final class FailedOperations {
         return readsNil || (hasOtherError && !isOfNewKey);
     }
 
-    /** If compare-and-sets are refused in just two ways, one of them may say that the key is absent. */
+    /**
+     * Returns a doubt about the meaning of a refusal, or null. If compare-and-sets are refused in just two ways, one of
+     * them may say that the key is absent.
+     */
     private @Nullable Doubt secondMismatch() {
         List<WordReading> ways = readings.stream()
                 .filter(one -> one.meaning() == Meaning.MISMATCH && !one.field().isUnused())
@@ -247,7 +262,10 @@ final class FailedOperations {
         return doubts.stream().anyMatch(Objects::isNull) ? null : doubts.get(0);
     }
 
-    /** For a read, a definite failure and an unknown outcome are the same. */
+    /**
+     * Returns the meaning that the operations have as they were read. For a read, a definite failure and an unknown
+     * outcome are the same.
+     */
     private Meaning asRead(WordReading reading) {
         return reading.ops().stream()
                         .anyMatch(op -> history.outcome(op) == Outcome.INFO
@@ -256,7 +274,10 @@ final class FailedOperations {
                 : Meaning.FAIL;
     }
 
-    /** A model of the user's own may not get a cas that has seen the state. */
+    /**
+     * Returns the evidence for a doubt if a model of the user's own does not get a cas that has seen the state, and
+     * otherwise null.
+     */
     static @Nullable String withheld(Question question) {
         History history = question.history;
         for (int op = 0; question.hasOwnModel() && op < history.size(); op++) {

@@ -29,14 +29,17 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
 
     static final FieldWords FALSE_OUTCOME = new FieldWords("outcome", false, op -> "false");
 
-    /** The fields that the reader did not use, as the invocations have them. */
+    /** Returns the fields that the reader did not use, as the invocations have them. */
     static List<FieldWords> ofRequests(History history) {
         return unused(history).stream()
                 .map(field -> new FieldWords(field.name(), true, op -> field.at(history.invokedRecord(op))))
                 .toList();
     }
 
-    /** The same for the completions, without the fields in which an event only repeats its invocation. */
+    /**
+     * Returns the fields that the reader did not use, as the completions have them. A content counts as empty where an
+     * event only repeats its invocation.
+     */
     static List<FieldWords> ofResponses(History history) {
         return unused(history).stream()
                 .map(field -> new FieldWords(field.name(), true, op -> {
@@ -61,12 +64,12 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
         return word == null ? "" : word;
     }
 
-    /** The same field with one word for every content. */
+    /** Returns a copy of the field in which all contents are one word. */
     FieldWords presence() {
         return new FieldWords(name, isUnused, op -> at(op).isEmpty() ? words.apply(op) : "…");
     }
 
-    /** The same field with one word for all but the most frequent ones. */
+    /** Returns a copy of the field in which all but the most frequent words are one word. */
     FieldWords withRareWordsMerged(History history) {
         Map<String, Integer> counts = new HashMap<>();
         for (int op = 0; op < history.size(); op++) {
@@ -80,12 +83,14 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
                 name, isUnused, op -> at(op).isEmpty() || frequent.contains(at(op)) ? words.apply(op) : "…");
     }
 
-    /** Whether the word is one that the formats document for an indeterminate outcome. */
+    /** Returns whether the word is one that the formats document for an indeterminate outcome. */
     boolean saysTimeout(int op) {
         return OutcomeWords.of(Header.plain(at(op))) == Outcome.INFO;
     }
 
-    /** The successful operations by their words; empty if there are more than {@code most} words. */
+    /**
+     * Returns the successful operations by their words. The result is empty if there are more than {@code most} words.
+     */
     Map<String, BitSet> byWord(History history, int most) {
         Map<String, BitSet> byWord = new LinkedHashMap<>();
         for (int op = 0; op < history.size() && byWord.size() <= most; op++) {
@@ -97,7 +102,7 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
         return byWord.size() > most ? Map.of() : byWord;
     }
 
-    /** The words of queries that returned data, which cannot mean a failure. It stops at three. */
+    /** Returns up to three words of queries that returned data. Such words cannot mean a failure. */
     Set<String> usual(Question question) {
         Set<String> usual = new HashSet<>();
         for (int op = 0; op < question.history.size() && usual.size() < 3; op++) {
@@ -108,7 +113,7 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
         return usual;
     }
 
-    /** Whether each process keeps to one content, or each content to one process. */
+    /** Returns whether each process keeps to one content, or each content to one process. */
     boolean followsProcess(History history) {
         Map<Integer, String> contents = new HashMap<>();
         Map<String, Integer> users = new HashMap<>();
@@ -124,7 +129,7 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
         return contents.size() > 1 && (isByContent || (isByProcess && 2 * contents.size() <= history.size() + 1));
     }
 
-    /** How the content changes from each operation to the next. */
+    /** Returns how the content changes from each operation to the next. */
     Changes changes(History history) {
         Map<String, Integer> counts = new HashMap<>();
         int changes = 0;
@@ -142,8 +147,10 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
     }
 
     /**
+     * How the content of a field changes in the course of a history.
+     *
      * @param comeBack whether some content comes back after another
-     * @param areRare whether there are less than a third of those of a random order
+     * @param areRare whether there are less than a third as many changes as in a random order
      */
     record Changes(boolean comeBack, boolean areRare) {
         boolean followTime() {
@@ -151,7 +158,10 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
         }
     }
 
-    /** Whether it describes the circumstances of operations, not their outcomes. A short history cannot show that. */
+    /**
+     * Returns whether the field describes the circumstances of operations, not their outcomes. A short history cannot
+     * show that.
+     */
     boolean isContext(Question question, Set<String> usual) {
         History history = question.history;
         if (usual.size() > 2 || history.size() <= MOST_WORDS) {

@@ -27,7 +27,10 @@ final class FileReadings {
         return question.hasOwnModel() ? new ModelInput(question.options.model(), question.history).mergedNames() : null;
     }
 
-    /** One layout can convict, but an acquittal may need them all. */
+    /**
+     * Returns a doubt if another layout reverses the verdict. One layout is enough to refute a pass, but a violation
+     * may disappear only with all of them.
+     */
     static @Nullable Doubt reverse(Question question) {
         Origin.File file = question.history.origin().file();
         List<Layout> layouts = file == null ? List.of() : file.layouts();

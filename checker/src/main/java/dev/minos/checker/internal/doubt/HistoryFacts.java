@@ -25,7 +25,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** What a history itself shows about its operations, whatever words it uses. Nothing is computed in advance. One thread. */
+/**
+ * What a history itself shows about its operations, whatever words it uses. Nothing is computed in advance. Instances
+ * are for one thread.
+ */
 final class HistoryFacts {
     /** What an operation can learn. A write is any update that succeeds whatever the state is. */
     enum Role {
@@ -71,14 +74,17 @@ final class HistoryFacts {
         return ops.stream().filter(test).collect(BitSet::new, BitSet::set, BitSet::or);
     }
 
-    /** Whether a query returned nil, or the steps that it was invoked with. */
+    /** Returns whether a query returned nil, or the steps that it was invoked with. */
     boolean findsNothing(int op) {
         return history.result(op) == Values.NULL
                 || (history.result(op) == history.argument(op)
                         && Functions.onlyReads(history.values().get(history.result(op))));
     }
 
-    /** Whether it is a successful query whose result is neither empty, zero nor a {@linkplain #returnsWord word}. */
+    /**
+     * Returns whether the operation is a successful query whose result is neither empty, zero nor a
+     * {@linkplain #returnsWord word}.
+     */
     boolean returnsData(int op) {
         if (history.outcome(op) != Outcome.OK || role(op) != Role.QUERY || findsNothing(op)) {
             return false;
@@ -87,7 +93,7 @@ final class HistoryFacts {
         return result instanceof Collection || (FieldRule.isSet(result) && !returnsWord(op));
     }
 
-    /** Whether a query returned something that nothing wrote, and that is unlike what was written. */
+    /** Returns whether a query returned something that nothing wrote, and that is unlike what was written. */
     boolean returnsWord(int op) {
         Object base = model == null ? null : model.base();
         boolean readsScalars =
@@ -122,7 +128,10 @@ final class HistoryFacts {
         return isWord && !model.values().all().contains(result);
     }
 
-    /** Whether a query returned a word that is no damaged value either, since its characters are of another kind. */
+    /**
+     * Returns whether a query returned a word that is no damaged value either, since its characters are of another
+     * kind.
+     */
     boolean returnsForeignWord(int op) {
         return returnsWord(op)
                 && model != null
@@ -137,11 +146,12 @@ final class HistoryFacts {
     }
 
     /**
-     * Whether a key outlives one of these operations: it was updated before, and a later query returns data that no write
-     * in between explains. So that operation did not find the key lost.
+     * Returns whether a key outlives one of these operations: it was updated before, and a later query returns data
+     * that no write in between explains. So that operation did not find the key lost.
      */
     boolean isOutlived(BitSet ops) {
-        // By key, when it got its content, and when the first of these operations after that ended; 0 for neither.
+        // The arrays hold, by key, when it got its content, and when the first of these operations after that ended. A
+        // 0 stands for never.
         int[] updated = new int[history.keys().size() + 1];
         int[] suspected = new int[updated.length];
         Set<List<Integer>> indeterminate = new HashSet<>();
@@ -171,7 +181,7 @@ final class HistoryFacts {
         return false;
     }
 
-    /** Those of the operations that ended before any write or cas of their key began. */
+    /** Returns those of the operations that ended before any write or cas of their key began. */
     BitSet beforeAnyWrite(BitSet ops) {
         int[] firstWrite = new int[history.keys().size() + 1];
         Arrays.fill(firstWrite, Integer.MAX_VALUE);
@@ -183,7 +193,7 @@ final class HistoryFacts {
         return among(ops, op -> history.completed(op) < firstWrite[history.key(op) + 1]);
     }
 
-    /** Which of letters, digits, spaces and a sign a text has. */
+    /** Returns which of letters, digits, spaces and a sign a text has. */
     static String kind(String text) {
         return (text.startsWith("-") ? "-" : "")
                 + (text.chars().anyMatch(Character::isLetter) ? "a" : "")
@@ -196,7 +206,7 @@ final class HistoryFacts {
         return value != Values.NULL && written.get(value);
     }
 
-    /** Whether a query returned the value of this update. */
+    /** Returns whether a query returned the value of this update. */
     boolean isRead(int op) {
         scan();
         return history.argument(op) != Values.NULL && read.get(history.argument(op));
@@ -210,7 +220,7 @@ final class HistoryFacts {
         read.set(Values.NULL);
     }
 
-    /** The operations that the first anomaly of a result names. */
+    /** Returns the operations that the first anomaly of a result names. */
     BitSet cited(CheckResult result) {
         Set<Integer> indexes = result.anomalies().isEmpty()
                 ? Set.of()
@@ -229,7 +239,7 @@ final class HistoryFacts {
                         .collect(Collectors.joining(", ", "the verdict depends on ", ""));
     }
 
-    /** For example, "#41 read k1". */
+    /** Returns the name of an operation, such as "#41 read k1". */
     String name(int op) {
         Object key = history.key(op) == History.NONE ? null : history.keys().get(history.key(op));
         return "#" + history.index(op) + " " + history.f(op) + (key == null ? "" : " " + Phrases.key(key));

@@ -14,9 +14,14 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A history with its verdict as read, and the means to check it again in another reading. One thread. */
+/**
+ * A history with its verdict as read, and the means to check it again in another reading. Instances are for one thread.
+ */
 final class Question {
-    /** The trials of a violation get this long, or a multiple of its check. Those of a pass get the whole timeout. */
+    /**
+     * The least time for the trials of a violation, which get a multiple of its check's time if that is longer. The
+     * trials of a pass get the whole timeout.
+     */
     private static final Duration LEAST = Duration.ofSeconds(5);
 
     private static final int FACTOR = 3;
@@ -61,7 +66,7 @@ final class Question {
         return evidence;
     }
 
-    /** Null for transactions. */
+    /** Returns the model of the check, or null for a check of transactions. */
     @Nullable
     ConfiguredModel<?> model() {
         boolean hasModel = guarantee != Doubts.Guarantee.ISOLATION && guarantee != Doubts.Guarantee.BANK;
@@ -73,7 +78,7 @@ final class Question {
         return model != null && !model.isBuiltIn();
     }
 
-    /** Options for one trial, which raises no doubts of its own and needs no minimal counterexample. */
+    /** Returns the options for one trial, which raises no doubts of its own and needs no minimal counterexample. */
     CheckOptions brief() {
         Duration left = options.timeout().minusNanos(System.nanoTime() - startNanos);
         Duration wanted = isViolated() ? Collections.max(List.of(LEAST, checking.multipliedBy(FACTOR))) : left;
@@ -85,7 +90,10 @@ final class Question {
         return quiet.withEngine(Engine.AUTO).withGracePeriod(Duration.ZERO).withTimeout(limit);
     }
 
-    /** A reading that does not fit the model is unknown, because the user's file is not to blame for it. */
+    /**
+     * Checks another reading of the history. A reading that does not fit the model is unknown, because the user's file
+     * is not to blame for it.
+     */
     CheckResult check(History other) {
         try {
             return withStatedResults(check.apply(other, brief()), other, brief());
@@ -96,7 +104,7 @@ final class Question {
         }
     }
 
-    /** Whether a trial leaves the violation standing. One that reached a limit does not. */
+    /** Returns whether a trial leaves the violation standing. A trial that reached a limit does not. */
     static boolean isRefuted(CheckResult trial) {
         return trial.validity() == Validity.INVALID || trial.equals(UNFIT);
     }
@@ -110,7 +118,7 @@ final class Question {
         return checked.validity() == Validity.VALID ? plain : checked;
     }
 
-    /** The same question about another reading of the history. */
+    /** Returns this question for another reading of the history. */
     Question about(History other) {
         return new Question(other, options, guarantee, check, check(other), checking);
     }
@@ -119,7 +127,7 @@ final class Question {
         return check.withClientOrders(history, brief(), Objects.requireNonNull(result.verdict()), isBrief);
     }
 
-    /** The result with the user's own limits, for a result that is shown. */
+    /** Checks another reading with the user's own limits, for a result that is shown. */
     CheckResult explain(History other) {
         return withStatedResults(check.apply(other, options), other, options);
     }
@@ -128,7 +136,7 @@ final class Question {
         return check.apply(other, brief().withModel(model));
     }
 
-    /** A doubt about the verdict as read. The other verdict follows if the answer is yes. */
+    /** Returns a doubt about the verdict as read. The other verdict follows if the answer is yes. */
     Doubt ask(Doubt.Kind kind, String question, String evidence, Doubt.Answer yes, String no) {
         Validity asRead = result.validity();
         boolean isVacuous = !isViolated() && Vacuity.noRead(this) != null;

@@ -24,7 +24,7 @@ public final class Rewrites {
 
     private Rewrites() {}
 
-    /** With the outcome of some operations unknown. */
+    /** Returns a history in which the chosen operations have an unknown outcome. */
     public static History withIndeterminate(List<Operation> operations, Predicate<Operation> which) {
         return rewrite(operations, which, value -> value);
     }
@@ -33,7 +33,7 @@ public final class Rewrites {
         return rewrite(operations, op -> false, Rewrites::oneNumberType);
     }
 
-    /** The same value for 7, 7.0 and "7", also inside collections. */
+    /** Returns one value for 7, 7.0 and "7", also inside collections. */
     public static @Nullable Object oneNumberType(@Nullable Object value) {
         if (value instanceof Collection<?> elements) {
             Collection<@Nullable Object> same = value instanceof Set ? new HashSet<>() : new ArrayList<>();
@@ -55,7 +55,10 @@ public final class Rewrites {
         return isLong ? (Object) number.longValueExact() : number;
     }
 
-    /** Each operation gets a process of its own: no built-in model looks at it, and none may go on after an info. */
+    /**
+     * Builds the changed history. Each operation gets a process of its own, because no built-in model looks at the
+     * process, and no process may go on after an info.
+     */
     private static History rewrite(
             List<Operation> operations, Predicate<Operation> indeterminate, UnaryOperator<@Nullable Object> values) {
         long[] events = new long[2 * operations.size()];

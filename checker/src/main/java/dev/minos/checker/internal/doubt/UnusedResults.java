@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Examines the results of updates that a built-in model does not use. Results that never repeat or that rise are no
- * evidence against the store. Written values must be right as previous values, and {@link Acknowledgements} examines the
- * rest. One thread.
+ * evidence against the store. Written values must be right as previous values, and {@link Acknowledgements} examines
+ * the rest. Instances are for one thread.
  */
 final class UnusedResults {
     private static final Set<String> UPDATES =
@@ -47,7 +47,7 @@ final class UnusedResults {
     /** The contents that {@code --field} declares ok. */
     private final Set<String> stated = new HashSet<>();
 
-    /** The updates with such a result. */
+    /** The updates whose result the model does not use. */
     private final BitSet unused = new BitSet();
 
     UnusedResults(Question question) {
@@ -68,7 +68,7 @@ final class UnusedResults {
                     && !model.engines().usesEveryResult()
                     && UPDATES.contains(functions.get(f));
         }
-        // By function, the latest result that is used. Acknowledgements are mostly all the same.
+        // The array holds, by function, the latest result that is used. Acknowledgements are mostly all the same.
         int[] used = new int[isUpdate.length];
         Map<Integer, Boolean> echoing = new HashMap<>();
         for (int op = 0, size = history.size(); op < size; op++) {
@@ -87,7 +87,9 @@ final class UnusedResults {
         }
     }
 
-    /** If {@code --field} says which deletes found their key, the model that checks this too; otherwise null. */
+    /**
+     * Returns a model that also checks which deletes found their key, if {@code --field} says that, and otherwise null.
+     */
     static @Nullable Model<?> withStatedResults(Question question) {
         History history = question.history;
         ConfiguredModel<?> model = question.model();
@@ -166,8 +168,9 @@ final class UnusedResults {
     }
 
     /**
-     * A word of deletes may say that the key existed, unless writes share it or it is given for a key that nothing had written.
-     * Of two words, the other then says that the key was absent.
+     * Returns a doubt about the results of deletes, or null. A word of deletes may say that the key existed, unless
+     * writes share it or it is given for a key that nothing had written. Of two words, the other then says that the key
+     * was absent.
      */
     private @Nullable Doubt ofDeletes(FieldWords field, Map<String, BitSet> byWord) {
         if (model == null
@@ -242,7 +245,10 @@ final class UnusedResults {
         return !unused.isEmpty() && areIdentifiers(unused);
     }
 
-    /** Whether the results rise, or repeat only for the same value, like a hash, without being versions that fall. */
+    /**
+     * Returns whether the results rise, or repeat only for the same value, like a hash, without being versions that
+     * fall.
+     */
     private boolean areIdentifiers(BitSet ops) {
         Map<Integer, Integer> arguments = new HashMap<>();
         boolean repeats = false;
@@ -268,7 +274,10 @@ final class UnusedResults {
         return unused.get(op) ? FieldRule.text(history.values().get(history.result(op))) : "";
     }
 
-    /** The results that may be codes: no previous values, tokens or identifiers, and no data that a query returned. */
+    /**
+     * Returns the results that may be codes: no previous values, tokens or identifiers, and no data that a query
+     * returned.
+     */
     FieldWords codes() {
         Map<Integer, Integer> counts = new HashMap<>();
         unused.stream().forEach(op -> counts.merge(history.result(op), 1, Integer::sum));
@@ -308,26 +317,35 @@ final class UnusedResults {
         });
     }
 
-    /** A cas that returns the value which it found has failed unless that is the expected one. */
+    /**
+     * Returns the compare-and-sets whose result is not the expected value. A cas that returns the value which it found
+     * has then failed.
+     */
     BitSet withOtherValue() {
         return HistoryFacts.among(
                 unused, op -> history.expected(op) != History.NONE && history.result(op) != history.expected(op));
     }
 
-    /** {@link UnusedEvidence} examines fencing tokens. */
+    /** Returns whether the result is a fencing token, which {@link UnusedEvidence} examines. */
     private boolean isToken(int op) {
         Object result = history.values().get(history.result(op));
         return model != null && model.base() instanceof MutexModel && (result instanceof Long || result instanceof Map);
     }
 
-    /** Jepsen's completions repeat the argument, which for a cas is a pair and has been dropped. */
+    /**
+     * Returns whether the result only repeats the argument. Jepsen's completions repeat the argument, which for a cas
+     * is a pair and has been dropped.
+     */
     private boolean isEcho(int op) {
         return history.result(op) == history.argument(op)
                 && history.expected(op) == History.NONE
                 && !isFlagOfDelete(history, op);
     }
 
-    /** False if some completion is empty instead: then a result that equals the argument may be a previous value. */
+    /**
+     * Returns false if some completion of the function is empty instead of repeating the argument. A result that equals
+     * the argument may then be a previous value.
+     */
     private boolean alwaysEchoes(int f) {
         return IntStream.range(0, history.size())
                 .filter(op -> history.function(op) == f && history.outcome(op) == Outcome.OK && !isEcho(op))
@@ -340,7 +358,7 @@ final class UnusedResults {
             return false;
         } else if (update.result() instanceof Boolean done) {
             return switch (update.f()) {
-                case Operation.DELETE -> true; // It may say whether the key existed.
+                case Operation.DELETE -> true; // The flag may say whether the key existed.
                 case "enqueue", "acquire", "release" -> false;
                 default -> !done && !(model != null && model.base() instanceof SetModel);
             };

@@ -48,7 +48,10 @@ record WordReading(Question question, FieldWords field, BitSet ops, Meaning mean
         return new WordReading(question, field, ops, other);
     }
 
-    /** The history must have the operations of the question, in the same order. */
+    /**
+     * Returns a copy of the history in this reading. The history must have the operations of the question, in the same
+     * order.
+     */
     History applyTo(History history) {
         return history.rewritten(this::apply);
     }
@@ -81,7 +84,7 @@ record WordReading(Question question, FieldWords field, BitSet ops, Meaning mean
         return question.check(applyTo(question.history));
     }
 
-    /** A doubt if this reading does not pass. */
+    /** Returns a doubt if this reading does not pass, and otherwise null. */
     @Nullable
     Doubt ofPass(Doubt.Kind kind, Meaning otherwise) {
         CheckResult trial = check();
@@ -89,6 +92,8 @@ record WordReading(Question question, FieldWords field, BitSet ops, Meaning mean
     }
 
     /**
+     * Returns the doubt that asks whether this reading is right.
+     *
      * @param violation the result that shows which of the operations matter
      * @param then the verdict under this reading
      */
@@ -134,7 +139,10 @@ record WordReading(Question question, FieldWords field, BitSet ops, Meaning mean
                 + (before < 0 ? "" : ", after " + evidence.name(before) + " had succeeded");
     }
 
-    /** How to state this reading. If its operations have too many words, that of the one which is shown is enough. */
+    /**
+     * Returns how to state this reading. If its operations have too many words, the word of the operation that is shown
+     * is enough.
+     */
     String action(int op) {
         String option = option();
         if (option == null) {
@@ -147,14 +155,17 @@ record WordReading(Question question, FieldWords field, BitSet ops, Meaning mean
                 option, isFailedCas ? "--failed-cas observe" : "record such operations as " + meaning.recorded);
     }
 
-    /** How to state that the word means {@code otherwise}, as it was read. */
+    /** Returns how to state that the word means {@code otherwise}, as it was read. */
     String denial(Doubt.Kind kind, Meaning otherwise) {
         return field.isUnused() && otherwise == Meaning.OK
                 ? FieldRule.option(List.of("ignore=" + field.name()))
                 : Objects.requireNonNullElse(as(otherwise).option(), kind.option());
     }
 
-    /** The option with a rule for each word; null unless reading the file with it changes just these operations. */
+    /**
+     * Returns the option with a rule for each word, or null unless reading the file with it changes just these
+     * operations.
+     */
     private @Nullable String option() {
         Origin.File file = question.history.origin().file();
         List<String> words = ops.stream()
@@ -197,7 +208,9 @@ record WordReading(Question question, FieldWords field, BitSet ops, Meaning mean
                 .count();
     }
 
-    /** How many operations have each outcome, where a mismatch counts as ok, and how many reads have a result. */
+    /**
+     * Returns how many operations have each outcome, where a mismatch counts as ok, and how many reads have a result.
+     */
     private static int[] counts(History history) {
         int[] counts = new int[Outcome.values().length + 1];
         for (int op = 0; op < history.size(); op++) {

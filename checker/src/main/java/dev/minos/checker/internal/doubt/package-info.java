@@ -1,6 +1,6 @@
 /**
  * Looks for another plausible reading of a history that would reverse its verdict. Start with {@code Doubts}, which has
- * the list of all rules. Not API.
+ * the list of all rules. The package is not API.
  */
 @NullMarked
 package dev.minos.checker.internal.doubt;

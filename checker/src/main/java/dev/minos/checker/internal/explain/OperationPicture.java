@@ -21,12 +21,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations of a counterexample, drawn one below the other in plain ASCII. What is left of something else came
- * before it; the distances mean nothing.
+ * The operations of a counterexample, drawn one below the other in plain ASCII. An event that is to the left of another
+ * came before it; the distances mean nothing.
  */
 public final class OperationPicture {
     private static final int LEAST_WIDTH = 36;
-    /** A larger counterexample shows its end: that is where it becomes impossible. */
+    /**
+     * The most operations in a picture. A larger counterexample shows its end, because that is where it becomes
+     * impossible.
+     */
     private static final int MOST_OPERATIONS = 40;
 
     private static final int LONGEST_VALUE = 24;
@@ -36,7 +39,7 @@ public final class OperationPicture {
 
     private final List<Integer> moments;
 
-    /** Each moment has a column of its own, so that the picture shows the true order. */
+    /** The number of columns. Each moment has a column of its own, so that the picture shows the true order. */
     private final int width;
 
     private OperationPicture(List<Operation> operations) {
@@ -51,7 +54,7 @@ public final class OperationPicture {
         width = Math.max(LEAST_WIDTH, moments.size());
     }
 
-    /** Lines to print, without line ends. */
+    /** Returns the lines of the picture of a counterexample, without line ends. */
     public static List<String> draw(Counterexample example) {
         List<String> lines = new ArrayList<>(draw(example.shown(), example.roles(), List.of()));
         int folded = example.folded().size();
@@ -61,7 +64,10 @@ public final class OperationPicture {
         return lines;
     }
 
-    /** The same for any operations; {@code roles} has a remark for some of them, by index. No step of the evidence is left out. */
+    /**
+     * Returns the lines of a picture of any operations. {@code roles} has a remark for some of them, by index. No step
+     * of the evidence is left out.
+     */
     public static List<String> draw(List<Operation> operations, Map<Integer, String> roles, List<Evidence> evidence) {
         int hidden = Math.max(0, operations.size() - MOST_OPERATIONS);
         boolean severalKeys = operations.stream().map(Operation::key).distinct().count() > 1;
@@ -148,13 +154,13 @@ public final class OperationPicture {
                 && all.stream().allMatch(one -> one instanceof List<?> step && isStep(step));
     }
 
-    /** A read may leave out its result. */
+    /** Returns whether the parts form a step of a transaction. A read may leave out its result. */
     private static boolean isStep(List<?> parts) {
         return parts.size() == 3
                 || (parts.size() == 2 && String.valueOf(parts.get(0)).matches(":?r"));
     }
 
-    /** "r :x 1, w :y 2". */
+    /** Returns the steps of a transaction as text, such as "r :x 1, w :y 2". */
     private static String steps(@Nullable Object transaction, CitedSteps cited) {
         return transaction instanceof List<?> steps
                 ? String.join(", ", cited.texts(steps.size(), MOST_STEPS, at -> step(steps.get(at)), gap -> "..."))
@@ -170,7 +176,7 @@ public final class OperationPicture {
                 + (value instanceof List<?> list ? endOf(list) : value == null ? "nil" : value(value));
     }
 
-    /** Dependencies follow from the end of a list. */
+    /** Returns the last elements of a list as text, because dependencies follow from the end of a list. */
     private static String endOf(List<?> list) {
         int from = Math.max(0, list.size() - MOST_ELEMENTS);
         return list.subList(from, list.size()).stream()

@@ -1,4 +1,4 @@
-/** The sentence that explains a violation. Not API. */
+/** The sentence that explains a violation. The package is not API. */
 @NullMarked
 package dev.minos.checker.internal.explain;
 

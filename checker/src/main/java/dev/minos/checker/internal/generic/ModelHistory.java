@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 public final class ModelHistory {
     static final int NEVER = KeyHistory.NEVER;
 
-    /** In the order of invocation. An optional one has the outcome INFO, so no model looks at its result. */
+    /**
+     * The operations in the order of invocation. An optional operation has the outcome INFO, so no model looks at its
+     * result.
+     */
     public final List<Operation> operations;
 
     /** The moments of invocation and of completion. */
@@ -35,14 +38,14 @@ public final class ModelHistory {
     public final int[] invoked;
 
     /**
-     * For each operation, the required ones that its client completed at the time at which it invoked this one. Null if
-     * the positions already imply all of these, or if the order of the clients is not to be kept.
+     * For each operation, the required ones that its client completed at the time at which it invoked this one. The
+     * array is null if the positions already imply all of these, or if the order of the clients is not to be kept.
      */
     public final int @Nullable [][] predecessors;
 
     private final @Nullable EqualTimes ties;
 
-    /** Takes over the positions of the completions. */
+    /** Creates the history, which takes over and changes the array {@code completed}. */
     private ModelHistory(List<Operation> operations, int[] invoked, int[] completed, @Nullable EqualTimes ties) {
         this.ties = ties;
         this.predecessors =
@@ -65,7 +68,10 @@ public final class ModelHistory {
         return null;
     }
 
-    /** The same operations, of which each client's also keep their order among equal times. So do all parts of the result. */
+    /**
+     * Returns a copy in which the operations of each client also keep their order among equal times. All parts of the
+     * copy keep that order too.
+     */
     public ModelHistory keeping(EqualTimes order) {
         return rank(new ArrayList<>(operations), order);
     }
@@ -78,7 +84,10 @@ public final class ModelHistory {
         return completed[op] != NEVER;
     }
 
-    /** The operations that say something: no failures that constrain nothing, no observations without an answer. */
+    /**
+     * Returns a history of the operations that say something. It leaves out failures that constrain nothing and
+     * observations without a response.
+     */
     public static ModelHistory of(Model<?> model, List<Operation> operations) {
         List<Operation> telling = new ArrayList<>(operations.size());
         for (Operation operation : operations) {
@@ -89,7 +98,10 @@ public final class ModelHistory {
         return rank(telling, null);
     }
 
-    /** These ascending rows of a history. Each use of an operation decodes it again, so that none takes memory. */
+    /**
+     * Returns the given rows of a history, which must ascend. Each use of an operation decodes it again, so that none
+     * takes memory.
+     */
     public static ModelHistory encoded(History history, int[] rows) {
         List<Operation> operations = new AbstractList<>() {
             @Override
@@ -117,7 +129,7 @@ public final class ModelHistory {
         };
     }
 
-    /** For each operation: the last invoked of the {@code chosen} ones that precede it; -1 without one. */
+    /** Returns, for each operation, the last invoked of the {@code chosen} ones that precede it, or -1 if none does. */
     public int[] latestBefore(IntPredicate chosen) {
         int[] latest = new int[size()];
         int last = -1;
@@ -131,7 +143,7 @@ public final class ModelHistory {
         return latest;
     }
 
-    /** Takes over the list. */
+    /** Returns a history of the operations, and sorts the given list in place. */
     private static ModelHistory rank(List<Operation> operations, @Nullable EqualTimes ties) {
         operations.sort((a, b) -> Integer.compare(a.invoked(), b.invoked()));
         int[] begun = new int[operations.size()];
@@ -144,7 +156,10 @@ public final class ModelHistory {
         return new ModelHistory(List.copyOf(operations), begun, completed, ties);
     }
 
-    /** The same without the observation {@code op}; or with the mutator {@code op} of unknown outcome. */
+    /**
+     * Returns a copy in which {@code ops} are relaxed: an observation is left out, and a mutator gets an unknown
+     * outcome.
+     */
     public ModelHistory relaxed(Model<?> model, int... ops) {
         List<Operation> fewer = new ArrayList<>(operations);
         for (int op : ops) {
@@ -154,7 +169,7 @@ public final class ModelHistory {
         return rank(fewer, ties);
     }
 
-    /** What is known at {@code moment}: later operations are gone, open ones have an unknown outcome. */
+    /** Returns what is known at {@code moment}: later operations are gone, and open ones have an unknown outcome. */
     ModelHistory prefix(Model<?> model, int moment) {
         List<Operation> fewer = new ArrayList<>();
         for (int op = 0; op < size(); op++) {
@@ -166,7 +181,9 @@ public final class ModelHistory {
         return rank(fewer, ties);
     }
 
-    /** Without the operations that are {@code gone}, and with those that are {@code doubtful} relaxed. */
+    /**
+     * Returns a copy without the operations that are {@code gone}, and with those that are {@code doubtful} relaxed.
+     */
     public ModelHistory without(Model<?> model, IntPredicate gone, IntPredicate doubtful) {
         List<Operation> fewer = new ArrayList<>();
         for (int op = 0; op < size(); op++) {

@@ -1,4 +1,4 @@
-/** Search and minimisation for any model. Start at {@link ModelSearch}. Not API. */
+/** Search and minimisation for any model. Start at {@link ModelSearch}. The package is not API. */
 @NullMarked
 package dev.minos.checker.internal.generic;
 

@@ -40,7 +40,10 @@ public final class Hints {
             "set", List.of("set-full", "set-final"),
             "counter", List.of("counter-bounds", "counter-final"));
 
-    /** On a larger history, the trials would multiply the time of an invariant's check. */
+    /**
+     * The size up to which an invariant gets hints. On a larger history, the trials would multiply the time of its
+     * check.
+     */
     private static final int MAX_INVARIANT_OPERATIONS = 200_000;
 
     /** A wrong option shows before so many operations of a key have passed. */
@@ -64,7 +67,9 @@ public final class Hints {
         this.plain = plain;
     }
 
-    /** Sentences for the first counterexample of {@code verdict}, which was found with the model {@code chosen}. */
+    /**
+     * Returns the hints for the first counterexample of {@code verdict}, which was found with the model {@code chosen}.
+     */
     public static List<String> of(
             History history, ModelChoice.Chosen chosen, CheckOptions options, Verdict.Violated verdict) {
         if (!ConfiguredModel.of(chosen.model()).isBuiltIn()) {
@@ -85,14 +90,19 @@ public final class Hints {
         }
     }
 
-    /** The trials of a long key take many times its memory. Only a failure that took effect explains a late violation. */
+    /**
+     * Returns whether a mistake could explain the violation, so that trials are worth their cost. The trials of a long
+     * key take many times its memory. Only a failure that took effect explains a late violation.
+     */
     private static boolean mayBeMistake(History key, Operation culprit) {
         return key.size() <= LATE
                 || culprit.invoked() < key.invoked(LATE)
                 || IntStream.range(0, key.size()).anyMatch(op -> key.outcome(op) == Outcome.FAIL && !key.refused(op));
     }
 
-    /** One line that names the weaker models which the whole history satisfies; none if it satisfies none. */
+    /**
+     * Returns one line that names the weaker models which the whole history satisfies, or nothing if it satisfies none.
+     */
     private static List<String> weakerModels(Trials trials, ModelChoice.Chosen chosen) {
         List<String> holding = WEAKER.getOrDefault(trials.model().name(), List.of()).stream()
                 .filter(name -> trials.passing(chosen.alike().apply(name)).size() == trials.keys())
@@ -149,7 +159,10 @@ public final class Hints {
                 : hints;
     }
 
-    /** False if a write had replaced a register's initial value before any result that the counterexample rests on. */
+    /**
+     * Returns false if a write had replaced a register's initial value before any result that the counterexample rests
+     * on.
+     */
     private boolean canSeeInitialValue() {
         int replaced = operations.stream()
                 .filter(op -> op.outcome() == Outcome.OK && op.f().equals(Operation.WRITE))
@@ -165,7 +178,10 @@ public final class Hints {
         return operations.stream().flatMap(op -> steps(op).stream()).anyMatch(Step::readsNil);
     }
 
-    /** Whether a read of nil began before anything else succeeded on its object, which contradicts an initial value. */
+    /**
+     * Returns whether a read of nil began before anything else succeeded on its object, which contradicts an initial
+     * value.
+     */
     private boolean beginsEmpty() {
         Map<Object, Integer> firstSuccess = new HashMap<>();
         for (Operation op : operations) {
@@ -179,7 +195,7 @@ public final class Hints {
         return false;
     }
 
-    /** The steps of a successful operation; one that is no transaction is a single step. */
+    /** Returns the steps of a successful operation; one that is no transaction is a single step. */
     private List<Step> steps(Operation op) {
         if (op.outcome() != Outcome.OK) {
             return List.of();
@@ -189,7 +205,7 @@ public final class Hints {
                 : List.of(new Step(op.f().equals(Operation.READ), "", op.result()));
     }
 
-    /** An operation that is recorded as failed and seems to have taken effect. */
+    /** Returns a hint about an operation that is recorded as failed and seems to have taken effect, or null. */
     private @Nullable String failedOperation() {
         Operation failed = counterexample.operations().stream()
                 .filter(op -> !Models.invariant(plain)
@@ -215,7 +231,7 @@ public final class Hints {
                         + " or any other unknown outcome, as :info";
     }
 
-    /** The last few failures that could have changed what the culprit saw, the latest first. */
+    /** Returns the last few failures that could have changed what the culprit saw, the latest first. */
     private List<Operation> recentFailures() {
         Operation culprit = counterexample.culprit();
         Object seen = culprit.f().equals(Operation.CAS)
@@ -239,7 +255,10 @@ public final class Hints {
         return op.error() != null && TIMEOUT.matcher(op.error()).find();
     }
 
-    /** One of the suspects that took effect, if the key passes when all their outcomes are unknown. */
+    /**
+     * Returns one of the suspects that took effect, if the key passes when all their outcomes are unknown, and
+     * otherwise null.
+     */
     private @Nullable Operation tookEffect(Predicate<Operation> suspect) {
         if (trials.isOver() || operations.stream().noneMatch(suspect)) {
             return null;
@@ -258,7 +277,9 @@ public final class Hints {
         return null;
     }
 
-    /** The same number in two types, such as 7, 7.0 and "7". */
+    /**
+     * Returns a hint if the violation comes from one number in two types, such as 7, 7.0 and "7", and otherwise null.
+     */
     private @Nullable String numberTypes() {
         Object initial = Models.beginning(trials.model());
         List<Object> values = new ArrayList<>();

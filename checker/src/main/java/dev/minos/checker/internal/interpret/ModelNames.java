@@ -9,12 +9,16 @@ import java.util.Objects;
 public final class ModelNames {
     private ModelNames() {}
 
-    /** @throws IllegalArgumentException if there is no such model, or its class is unusable */
+    /**
+     * Returns the model of that name.
+     *
+     * @throws IllegalArgumentException if there is no such model, or its class is unusable
+     */
     public static Model<?> resolve(String name) {
         return resolve(name, "");
     }
 
-    /** The same, with a text that follows the list of the built-in models in an error. */
+    /** Returns the model of that name. In an error, {@code otherModels} follows the list of the built-in models. */
     public static Model<?> resolve(String name, String otherModels) {
         try {
             return Models.named(name);
@@ -23,7 +27,9 @@ public final class ModelNames {
         }
     }
 
-    /** Whether there is a class of this name. The built-in models have names that no class has by convention. */
+    /**
+     * Returns whether there is a class of this name. The built-in models have names that no class has by convention.
+     */
     static boolean isClass(String name) {
         return ModelNames.class.getClassLoader().getResource(name.replace('.', '/') + ".class") != null;
     }

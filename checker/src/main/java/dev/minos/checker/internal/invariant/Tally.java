@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a check counts beside its verdict, for one key or for several. One thread. */
+/** What a check counts beside its verdict, for one key or for several. Instances are for one thread. */
 public final class Tally {
     private static final int MAX_LISTED = 20;
     private static final int MAX_WARNINGS = 5;
@@ -46,7 +46,7 @@ public final class Tally {
         texts(name, values.map(Tally::text));
     }
 
-    /** The same for finished texts. */
+    /** Adds the first of these finished texts to the detail {@code name}. */
     public void texts(String name, Stream<String> texts) {
         for (String text : texts.limit(MAX_LISTED + 1L).toList()) {
             List<String> list = lists.computeIfAbsent(name, unused -> new ArrayList<>());
@@ -56,7 +56,7 @@ public final class Tally {
         }
     }
 
-    /** An element or an id as the sentences and details print it. */
+    /** Returns an element or an id as the sentences and details print it. */
     public static String text(@Nullable Object value) {
         return value == null ? "nil" : Phrases.shortened(Phrases.value(value));
     }
@@ -65,7 +65,9 @@ public final class Tally {
         warnings.add(warning);
     }
 
-    /** Something that the invariant allows although no correct store does it. It makes a pass unknown. */
+    /**
+     * Records an anomaly that the invariant allows although no correct store does it. The anomaly makes a pass unknown.
+     */
     public void tolerate(String anomaly) {
         warn(anomaly);
         doubts.add(Doubt.Kind.TOLERATED_ANOMALIES.ofPass(anomaly));
@@ -108,7 +110,10 @@ public final class Tally {
         return more > 0 ? result.withWarning("and " + more + " more") : result;
     }
 
-    /** Jepsen's quantile q of n samples is the one at index floor(n q), or the last. */
+    /**
+     * Returns the result with the percentiles of the samples as figures. Jepsen's quantile q of n samples is the one at
+     * index floor(n q), or the last.
+     */
     private static CheckResult withPercentiles(CheckResult plain, String name, List<long[]> samples) {
         long[] sorted = samples.stream().flatMapToLong(Arrays::stream).sorted().toArray();
         CheckResult result = plain;

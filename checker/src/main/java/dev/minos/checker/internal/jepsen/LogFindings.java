@@ -11,9 +11,12 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the anomalies of logs, and explains the first one of the most basic kind. One thread. */
+/** Counts the anomalies of logs, and explains the first one of the most basic kind. Instances are for one thread. */
 final class LogFindings {
-    /** An anomaly of one kind can cause those of the later kinds, so it is the better explanation. */
+    /**
+     * The kinds of anomalies. An anomaly of one kind can cause those of the later kinds, so it is the better
+     * explanation.
+     */
     enum Kind {
         INCONSISTENT_OFFSETS,
         DUPLICATE_MESSAGE,
@@ -43,7 +46,11 @@ final class LogFindings {
         this.proofs = proofs;
     }
 
-    /** @param sentence adds the evidence to the proof, and says what happened; it is given "key K" as a subject */
+    /**
+     * Counts an anomaly, and keeps the earliest of its kind for the explanation.
+     *
+     * @param sentence adds the evidence to the proof, and says what happened; it is given "key K" as a subject
+     */
     void add(Kind kind, String key, int culprit, BiFunction<Proof, String, String> sentence) {
         tally.count(kind.text(), 1);
         Finding earlier = first.get(kind);
@@ -55,12 +62,12 @@ final class LogFindings {
         }
     }
 
-    /** Counts every occurrence, and words the first. */
+    /** Counts every occurrence of a warning, and reports the text of the first. */
     void warn(String name, Supplier<String> warning) {
         count(name, "", () -> tally.warn(warning.get()));
     }
 
-    /** The same for something that no correct log does. */
+    /** Counts every occurrence of a tolerated anomaly, which no correct log has, and reports the text of the first. */
     void tolerate(String name, Supplier<String> anomaly) {
         count(name, "tolerated", () -> tally.tolerate(anomaly.get()));
     }
@@ -76,7 +83,7 @@ final class LogFindings {
         return "key " + Tally.text(key);
     }
 
-    /** Null without an anomaly. */
+    /** Returns the explanation of the first anomaly of the most basic kind, or null if there is no anomaly. */
     @Nullable
     Result violation() {
         return first.values().stream()

@@ -1,4 +1,4 @@
-/** Runs Knossos as an external process. Not API. */
+/** Runs Knossos as an external process. The package is not API. */
 @NullMarked
 package dev.minos.checker.internal.knossos;
 

@@ -41,14 +41,14 @@ public final class SubHistory {
         return new SubHistory(whole, fate, pinned);
     }
 
-    /** These operations as they were recorded, and no others. */
+    /** Returns a part that has only the chosen operations, as they were recorded. */
     public static SubHistory only(KeyHistory whole, IntPredicate isPresent) {
         SubHistory part = all(whole);
         IntStream.range(0, whole.size).filter(isPresent.negate()).forEach(part::drop);
         return part;
     }
 
-    /** Time ended before it was as small as can be. */
+    /** Records that time ran out before the part was minimal. */
     void unfinished() {
         unfinished = true;
     }
@@ -65,7 +65,7 @@ public final class SubHistory {
         return fate[op] == KEPT;
     }
 
-    /** Whether the write must stay even if it was overwritten unseen. */
+    /** Returns whether the write must stay even if it was overwritten unseen. */
     boolean pinned(int op) {
         return !pinned.isEmpty() && pinned.contains(whole.source[op]);
     }
@@ -78,7 +78,7 @@ public final class SubHistory {
         return new SubHistory(whole, fate.clone(), pinned);
     }
 
-    /** Required no longer: an observation is dropped, a mutator weakened. */
+    /** Makes an operation no longer required: an observation is dropped, and a mutator is weakened. */
     public void relax(int op) {
         if (fate[op] == KEPT) {
             fate[op] = whole.effect[op] == KEEP ? DROPPED : WEAKENED;
@@ -89,7 +89,7 @@ public final class SubHistory {
         fate[op] = DROPPED;
     }
 
-    /** The same part with nothing else around it, and with numbers of its own for operations and values. */
+    /** Returns this part as a whole history, with numbers of its own for operations and values. */
     public SubHistory narrowed() {
         KeyHistory part = history();
         int[] number = new int[part.values];
@@ -136,7 +136,10 @@ public final class SubHistory {
         return count;
     }
 
-    /** The kept operations that observe only (or that change something). */
+    /**
+     * Returns the kept operations that only observe if {@code observers} is true, and otherwise those that change the
+     * state.
+     */
     int[] kept(boolean observers) {
         int[] out = new int[whole.size];
         int length = 0;
@@ -148,7 +151,7 @@ public final class SubHistory {
         return Arrays.copyOf(out, length);
     }
 
-    /** The part as a history; operations keep their {@code source}. */
+    /** Returns the part as a history; operations keep their {@code source}. */
     public KeyHistory history() {
         int n = count();
         int[] source = new int[n];

@@ -1,4 +1,4 @@
-/** Minimises counterexamples for registers. Start at {@link Minimizer}. Not API. */
+/** Minimises counterexamples for registers. Start at {@link Minimizer}. The package is not API. */
 @NullMarked
 package dev.minos.checker.internal.minimize;
 

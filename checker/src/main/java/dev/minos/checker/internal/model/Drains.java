@@ -25,7 +25,11 @@ public final class Drains {
 
     private Drains() {}
 
-    /** @throws IllegalArgumentException if the drain returned something other than a collection or nil */
+    /**
+     * Returns the elements that a drain dequeued.
+     *
+     * @throws IllegalArgumentException if the drain returned something other than a collection or nil
+     */
     public static Collection<?> elements(Operation drain) {
         if (drain.result() instanceof Collection<?> elements) {
             return elements;
@@ -38,8 +42,8 @@ public final class Drains {
     }
 
     /**
-     * The operations of one queue, in the order of invocation, with drains split where they must be. The parts of a
-     * drain keep its index and its interval.
+     * Returns the operations of one queue, in the order of invocation, with drains split where they must be. The parts
+     * of a drain keep its index and its interval.
      */
     public static List<Operation> split(List<Operation> operations, int initialSize) {
         boolean needed = operations.stream()
@@ -47,7 +51,10 @@ public final class Drains {
         return parts(operations, needed ? initialSize + unreturned(operations) : 0, -1);
     }
 
-    /** Counts by value, so that an element which is returned too often does not account for another one. */
+    /**
+     * Returns how many enqueued elements no consumer returned. It counts by value, so that an element which is returned
+     * too often does not account for another one.
+     */
     private static long unreturned(List<Operation> operations) {
         Map<@Nullable Object, Long> left = new HashMap<>();
         for (Operation op : operations) {
@@ -61,8 +68,8 @@ public final class Drains {
     }
 
     /**
-     * The same for a history that is to be minimised. Any response may be left out there, so an indeterminate drain can
-     * take any element, and any consumer can overlap a later drain.
+     * Returns the operations with drains split for a history that is to be minimised. Any response may be left out
+     * there, so an indeterminate drain can take any element, and any consumer can overlap a later drain.
      */
     public static List<Operation> splitForMinimizing(List<Operation> operations, int initialSize) {
         long elements =
@@ -70,7 +77,11 @@ public final class Drains {
         return parts(operations, initialSize + elements, History.NEVER);
     }
 
-    /** @param leastEnd every consumer is taken to run at least until then */
+    /**
+     * Returns the operations with overlapping and indeterminate drains split into steps.
+     *
+     * @param leastEnd every consumer is taken to run at least until then
+     */
     private static List<Operation> parts(List<Operation> operations, long indeterminate, int leastEnd) {
         List<Operation> consumers = operations.stream().filter(Drains::consumes).toList();
         List<Operation> split = new ArrayList<>();
@@ -87,7 +98,8 @@ public final class Drains {
                     || (next < consumers.size() && consumers.get(next).invoked() < operation.completed());
             busyUntil = Math.max(busyUntil, Math.max(leastEnd, operation.completed()));
             if (operation.f().equals(DRAIN) && operation.outcome() == Outcome.INFO) {
-                // Any number of dequeues at any later time. Those of the first such drain cover all later ones.
+                // An indeterminate drain is any number of dequeues at any later time. The dequeues of the first such
+                // drain cover all later ones.
                 for (; unaccounted > 0; unaccounted--) {
                     split.add(dequeue(operation, null));
                 }
@@ -108,7 +120,7 @@ public final class Drains {
                 && (operation.f().equals(DRAIN) || operation.f().equals(DEQUEUE));
     }
 
-    /** The most that the operation adds to the length of the queue. */
+    /** Returns the most that the operation adds to the length of the queue. */
     private static long growth(Operation operation) {
         if (!consumes(operation)) {
             return operation.outcome() == Outcome.FAIL ? 0 : 1;
@@ -119,7 +131,7 @@ public final class Drains {
         return operation.result() == null ? 0 : -1;
     }
 
-    /** One dequeue of a drain, or of any other consumer. */
+    /** Returns one dequeue of a drain, or of any other consumer. */
     public static Operation dequeue(Operation drain, @Nullable Object result) {
         return Responses.with(drain, DEQUEUE, null, result);
     }

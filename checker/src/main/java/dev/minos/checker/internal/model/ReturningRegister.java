@@ -9,11 +9,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A register whose updates return the previous value, as those of a map do. A delete may instead return whether there was one.
+ * A register whose updates return the previous value, as those of a map do. A delete may instead return whether there
+ * was one.
  *
- * @param returning the functions that do so
- * @param deleteReturnsFlag whether a delete without a result says nothing, because others return false for an absent key, or
- *     anything else for one that existed
+ * @param returning the functions that return the previous value
+ * @param deleteReturnsFlag whether a delete without a result says nothing, because others return false for an absent
+ *     key, or anything else for one that existed
  */
 public record ReturningRegister(RegisterModel register, Set<String> returning, boolean deleteReturnsFlag)
         implements BuiltInModel<Content> {

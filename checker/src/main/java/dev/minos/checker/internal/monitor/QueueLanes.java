@@ -22,10 +22,10 @@ final class QueueLanes {
 
     private final List<List<Move>> lanes = new ArrayList<>();
 
-    /** With ties, the lane of each operation and the position of its last move. */
+    /** The lane of each operation and the position of its last move. The map is filled only if there are ties. */
     private final Map<Integer, int[]> places = new HashMap<>();
 
-    /** The moves are in the order of invocation, and those of a drain in its own order. */
+    /** Divides the moves into lanes. They must be in the order of invocation, and those of a drain in its own order. */
     QueueLanes(List<Move> moves, @Nullable QueueTies ties) {
         for (Move move : moves) {
             int lane = laneFor(move, ties);
@@ -55,7 +55,10 @@ final class QueueLanes {
         return new Rest(new int[lanes.size()]);
     }
 
-    /** The moves that have not taken effect. Immutable; those of different lanes must not be compared. */
+    /**
+     * The moves that have not taken effect. Instances are immutable, and those of different {@code QueueLanes} must not
+     * be compared.
+     */
     final class Rest {
         private final int[] positions;
 
@@ -67,7 +70,9 @@ final class QueueLanes {
             return positions.length;
         }
 
-        /** Whether a move of one of these required operations is left. Only for lanes with ties. */
+        /**
+         * Returns whether a move of one of these required operations is left. The lanes must have been made with ties.
+         */
         boolean hasAny(int... ops) {
             for (int op : ops) {
                 int[] place = Objects.requireNonNull(places.get(op));
@@ -83,7 +88,7 @@ final class QueueLanes {
             return positions[lane] < moves.size() ? moves.get(positions[lane]) : null;
         }
 
-        /** The first move of each lane, by deadline. */
+        /** Returns the first move of each lane, by deadline. */
         List<Move> heads() {
             List<Move> heads = new ArrayList<>(positions.length);
             for (int lane = 0; lane < positions.length; lane++) {
@@ -96,7 +101,7 @@ final class QueueLanes {
             return heads;
         }
 
-        /** The same rest if {@code move} is not the head of a lane. */
+        /** Returns the rest without {@code move}, or this rest if the move is not the head of a lane. */
         Rest without(@Nullable Move move) {
             for (int lane = 0; move != null && lane < positions.length; lane++) {
                 if (move.equals(head(lane))) {

@@ -34,7 +34,7 @@ public record Subject(
         return new Subject(model, part.initial(), ModelHistory.of(model, operations), other, registers);
     }
 
-    /** The state in which a part begins. A model with inner keys holds their initial values itself. */
+    /** Returns the state in which a part begins. A model with inner keys holds their initial values itself. */
     static <S> S start(ConfiguredModel<S> model, Monitor.Part part) {
         return model.engines().hasInnerKeys() ? model.initial() : model.state(part.initial());
     }
@@ -47,7 +47,7 @@ public record Subject(
         return history.operations.get(op);
     }
 
-    /** True for a read that says something about the state. */
+    /** Returns whether the operation is a read that says something about the state. */
     boolean reads(int op) {
         return operation(op).f().equals(Operation.READ) && !model.ignores(operation(op));
     }
@@ -60,12 +60,12 @@ public record Subject(
         return Phrases.operation(operation(op));
     }
 
-    /** A violation by all operations of this history; {@code evidence} is -1 if no single one proves it. */
+    /** Returns a violation by all operations of this history; {@code evidence} is -1 if no single one proves it. */
     Monitor.Violation violation(int culprit, int evidence, String sentence) {
         return violation(new Monitor.Part(initial, history.operations), false, culprit, evidence, sentence);
     }
 
-    /** A violation by {@code ops} alone, from {@code state} on. */
+    /** Returns a violation by {@code ops} alone, from {@code state} on. */
     Monitor.Violation violation(int[] ops, Object state, boolean resumed, int culprit, int evidence, String sentence) {
         List<Operation> operations = Arrays.stream(ops)
                 .filter(op -> op >= 0)
@@ -81,7 +81,7 @@ public record Subject(
                 part, resumed, operation(culprit), evidence < 0 ? null : operation(evidence), text);
     }
 
-    /** The violation for which there is no better sentence. */
+    /** Returns the violation for which there is no better sentence. */
     Monitor.Violation unexplained(int culprit) {
         return violation(culprit, -1, "no order of these operations explains the result of " + name(culprit));
     }
@@ -90,12 +90,12 @@ public record Subject(
         return Phrases.shortened(Phrases.value(value));
     }
 
-    /** The same operation with another argument and result. */
+    /** Returns a copy of the operation with another argument and result. */
     static Operation with(Operation o, @Nullable Object argument, @Nullable Object result) {
         return Responses.with(o, o.f(), argument, result);
     }
 
-    /** {@code 0 .. size-1} in ascending order of their keys; equal keys keep their order. */
+    /** Returns {@code 0 .. size-1} in ascending order of their keys; equal keys keep their order. */
     static int[] sortedBy(int size, IntUnaryOperator key) {
         long[] packed = new long[size];
         for (int i = 0; i < size; i++) {

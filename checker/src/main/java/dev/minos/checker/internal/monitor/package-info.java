@@ -1,4 +1,7 @@
-/** Near-linear engines for appends, sets, queues, mutexes, counters and multi-registers. Start at {@link Monitors}. Not API. */
+/**
+ * Near-linear engines for appends, sets, queues, mutexes, counters and multi-registers. Start at {@link Monitors}. The
+ * package is not API.
+ */
 @NullMarked
 package dev.minos.checker.internal.monitor;
 

@@ -12,8 +12,8 @@ import java.util.Arrays;
  * effect once, at any time after its invocation, or never. All others must take effect. Operation {@code a} precedes
  * {@code b} exactly if {@code completed[a] < invoked[b]}.
  *
- * <p>Holds by construction: no indeterminate operation is read-only, and none sets the value that its guard requires.
- * Immutable by convention: the arrays are not modified after construction.
+ * <p>By construction, no indeterminate operation is read-only, and none sets the value that its guard requires.
+ * Instances are immutable by convention: the arrays are not modified after construction.
  */
 public final class KeyHistory {
     public static final int NEVER = Integer.MAX_VALUE;
@@ -27,7 +27,7 @@ public final class KeyHistory {
     public static final long NO_VERSION = -1;
 
     public final int size;
-    /** Number of values; they are {@code 0 .. values-1}. */
+    /** The number of values, which are {@code 0 .. values-1}. */
     public final int values;
 
     public final int initial;
@@ -36,9 +36,12 @@ public final class KeyHistory {
     public final int[] effect;
     public final int[] invoked;
     public final int[] completed;
-    /** The operation's number in the history this was taken from. */
+    /** Each operation's number in the history from which this key was taken. */
     public final int[] source;
-    /** The version that the server reported, or {@link #NO_VERSION}; empty when no operation has one. Not trusted. */
+    /**
+     * For each operation, the version that the server reported, or {@link #NO_VERSION}. The array is empty when no
+     * operation has a version. Versions are not trusted.
+     */
     public final long[] version;
     /** For each timestamp, the operation invoked ({@code k}) or completed ({@code ~k}). */
     public final int[] events;
@@ -67,32 +70,32 @@ public final class KeyHistory {
         this.events = events;
     }
 
-    /** True if it must take effect. */
+    /** Returns whether the operation must take effect. */
     public boolean required(int op) {
         return completed[op] != NEVER;
     }
 
-    /** True if it only observes. */
+    /** Returns whether the operation only observes. */
     public boolean readOnly(int op) {
         return effect[op] == KEEP;
     }
 
-    /** True if its guard holds in that state. */
+    /** Returns whether the operation's guard holds in the state. */
     public boolean holds(int op, int state) {
         return guard[op] == ANY || (guard[op] == EQUALS) == (guarded[op] == state);
     }
 
-    /** The state after {@code op} took effect in {@code state}. */
+    /** Returns the state after {@code op} took effect in {@code state}. */
     public int after(int op, int state) {
         return effect[op] == KEEP ? state : effect[op];
     }
 
-    /** The version that the server reported, or {@link #NO_VERSION}. */
+    /** Returns the version that the server reported, or {@link #NO_VERSION}. */
     public long versionOf(int op) {
         return version.length == 0 ? NO_VERSION : version[op];
     }
 
-    /** True if some guard is an inequality. */
+    /** Returns whether some guard is an inequality. */
     public boolean hasNegatives() {
         for (byte g : guard) {
             if (g == DIFFERS) {
@@ -102,12 +105,12 @@ public final class KeyHistory {
         return false;
     }
 
-    /** The same history with other guards. */
+    /** Returns a copy with other guards. */
     public KeyHistory withGuards(byte[] guards) {
         return new KeyHistory(values, initial, guards, guarded, effect, invoked, completed, source, version, events);
     }
 
-    /** Their numbers in the history this was taken from. */
+    /** Returns the numbers of the operations in the history from which this key was taken. */
     public int[] sources(int[] operations) {
         int[] out = new int[operations.length];
         for (int i = 0; i < out.length; i++) {

@@ -1,4 +1,4 @@
-/** The normal form of one key, which the engines decide, and an engine's finding. Not API. */
+/** The normal form of one key, which the engines decide, and an engine's finding. The package is not API. */
 @NullMarked
 package dev.minos.checker.internal.normal;
 

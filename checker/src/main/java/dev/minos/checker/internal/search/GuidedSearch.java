@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Depth-first search for a linearization, just in time (Lowe 2017): an operation takes effect only when some operation
- * must complete, observations as soon as they hold. Good at finding linearizations; a history without one is refuted by
- * exhausting the space. Exact for any history; may run out of budget.
+ * must complete, observations as soon as they hold. The search is good at finding linearizations; a history without one
+ * is refuted by exhausting the space. It is exact for any history, but may run out of budget.
  *
  * <p>A configuration is (moment, state, open operations in effect, optional operations used). Each is visited once. The
  * rules that prune: observations at once (R1), stay with a value that cannot
@@ -30,10 +30,11 @@ import org.jspecify.annotations.Nullable;
  * so it stays allowed while one is owed. An optional operation that is not awaited can be removed likewise, against
  * minimality. If any mutator has a "differs" guard, R4 prunes no blind writes.
  *
- * <p>An optional operation gets the search out of almost any dead end, and any of them satisfies a "differs" guard. But one
- * that is spent without need may be missing thousands of events later, which is too far to go back. So the spare
- * candidates of a configuration are postponed until the search has gone back {@link #PATIENCE} events before it. All are
- * tried in the end, so this changes only the order; {@link Visited} drops what only spends more to get to the same place.
+ * <p>An optional operation gets the search out of almost any dead end, and any of them satisfies a "differs" guard. But
+ * one that is spent without need may be missing thousands of events later, which is too far to go back. So the spare
+ * candidates of a configuration are postponed until the search has gone back {@link #PATIENCE} events before it. All
+ * are tried in the end, so this changes only the order; {@link Visited} drops what only spends more to get to the same
+ * place.
  */
 public final class GuidedSearch {
     /** How many events the search goes back from a dead end before it spends an optional operation on it. */
@@ -84,10 +85,13 @@ public final class GuidedSearch {
 
     private int furthest = -1;
     private long stepsSinceProgress;
-    /** Doubles each time, since asking takes a pass over the history. */
+    /**
+     * The steps without progress after which the search asks about a violation. The limit doubles each time, since
+     * asking takes a pass over the history.
+     */
     private long stalledAfter = STALLED;
 
-    /** For how many candidates on the stack memory is reserved. */
+    /** The number of candidates on the stack for which memory is reserved. */
     private long candidatesReserved = 64;
 
     private GuidedSearch(KeyHistory history, int[] guide, int patience, SearchBudget budget) {
@@ -106,20 +110,20 @@ public final class GuidedSearch {
     }
 
     /**
-     * YES, or NO; {@code guide} are mutators in an order that is worth trying first.
+     * Decides the history and returns YES or NO. {@code guide} lists mutators in an order that is worth trying first.
      *
-     * @throws SearchBudget.Exceeded when it gave up
+     * @throws SearchBudget.Exceeded when the search gives up
      */
     public static Finding decide(KeyHistory history, int[] guide, SearchBudget budget) {
         return decide(history, guide, PATIENCE, budget);
     }
 
-    /** The same, but asks {@code isViolatedBy} about each moment that the search cannot pass for a while. */
+    /** Decides the history, and asks {@code isViolatedBy} about each moment that the search cannot pass for a while. */
     public static Finding decide(KeyHistory history, int[] guide, SearchBudget budget, IntPredicate isViolatedBy) {
         return new GuidedSearch(history, guide, PATIENCE, budget).decide(history, isViolatedBy);
     }
 
-    /** The answer is the same with any patience. */
+    /** Decides the history with another patience, which does not change the answer. */
     static Finding decide(KeyHistory history, int[] guide, int patience, SearchBudget budget) {
         return new GuidedSearch(history, guide, patience, budget).decide(history, moment -> false);
     }
@@ -141,7 +145,7 @@ public final class GuidedSearch {
         return furthest < 0 ? new int[0] : new int[] {~h.events[furthest]};
     }
 
-    /** The mutators in order, or null if there is no linearization. */
+    /** Returns the mutators in order, or null if there is no linearization. */
     private int @Nullable [] search(IntPredicate isViolatedBy) {
         if (settle(0, h.initial, 0)) {
             return order(UndoLog.START);
@@ -189,7 +193,7 @@ public final class GuidedSearch {
                 && (depth == 0 || moment(visited.head(configuration[depth - 1])) + patience < latest.moment);
     }
 
-    /** The operation that a candidate stands for. An optional one is counted as used in {@code record}. */
+    /** Returns the operation that a candidate stands for. An optional one is counted as used in {@code record}. */
     private int operation(int candidate) {
         if (candidate >= 0) {
             return candidate;
@@ -199,7 +203,7 @@ public final class GuidedSearch {
         return optionals.members[~candidate][usage.used(used, ~candidate)];
     }
 
-    /** Lets {@code op} take effect in {@code record}; true if that completes the history. */
+    /** Lets {@code op} take effect in {@code record}, and returns whether that completes the history. */
     private boolean apply(int op) {
         int moment = moment();
         window.moveTo(moment);
@@ -221,7 +225,8 @@ public final class GuidedSearch {
     }
 
     /**
-     * Moves {@code record} on to the next completion of an operation that has not taken effect; true if there is none.
+     * Moves {@code record} on to the next completion of an operation that has not taken effect. Returns true if there
+     * is none.
      */
     private boolean settle(int from, int state, int used) {
         int at = from;
@@ -282,7 +287,7 @@ public final class GuidedSearch {
         nextCandidate[depth++] = from;
         window.moveTo(moment());
         candidates.push((int) record[0], record, (int) record[1], moment(), ~h.events[moment()]);
-        // Ahead of the stack, which doubles when it is full.
+        // Memory is reserved ahead of the stack, which doubles when it is full.
         while (2L * candidates.size() > candidatesReserved) {
             budget.reserveDoubling(Integer.BYTES * candidatesReserved);
             candidatesReserved *= 2;

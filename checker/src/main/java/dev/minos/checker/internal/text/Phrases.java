@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The words for values, keys and operations that all explanations share. */
 public final class Phrases {
-    /** The reason of a search: it knows no more. */
+    /** The reason that a search gives for a violation, since it knows no more. */
     public static final String NO_ORDER = "no order of the operations explains what they returned";
 
     /** The roles in a counterexample of a model that is not a register. */
@@ -28,12 +28,15 @@ public final class Phrases {
 
     private Phrases() {}
 
-    /** A value as the file has it, so its type can be seen: {@code 7}, {@code 7.0} and {@code "7"} differ. */
+    /** Returns a value as the file has it, so its type can be seen: {@code 7}, {@code 7.0} and {@code "7"} differ. */
     public static String value(@Nullable Object value) {
         return value == null ? "nothing" : abridged(Values.text(value));
     }
 
-    /** A key: a string as it is unless that would hide a space, and anything else as the file has it. */
+    /**
+     * Returns the text of a key: a string as it is unless that would hide a space, and anything else as the file has
+     * it.
+     */
     public static String key(@Nullable Object key) {
         return abridged(key instanceof String text && !hidesSpace(text) ? text : Values.text(key));
     }
@@ -44,12 +47,16 @@ public final class Phrases {
                 || !ValueText.withVisibleSpaces(text).equals(text);
     }
 
-    /** A key that is not abridged. A string of digits is quoted, since the number is another key. */
+    /**
+     * Returns the text of a key without abridging it. A string of digits is quoted, since the number is another key.
+     */
     public static String wholeKey(@Nullable Object key) {
         return key instanceof String text && !INTEGER.matcher(text).matches() ? text : Values.text(key);
     }
 
-    /** The hash tells apart long values that begin alike. */
+    /**
+     * Returns a long text as its beginning, its length and its hash. The hash tells apart long values that begin alike.
+     */
     private static String abridged(String text) {
         return text.length() <= 2 * LONGEST
                 ? text
@@ -57,12 +64,12 @@ public final class Phrases {
                         + ")";
     }
 
-    /** The beginning of a text that is too long for a sentence. */
+    /** Returns the beginning of a text that is too long for a sentence. */
     public static String shortened(String text) {
         return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
     }
 
-    /** "the stale read of key 3 by process 1"; a cas also names the value that it expected. */
+    /** Returns a phrase such as "the stale read of key 3 by process 1". The phrase for a cas also names its values. */
     public static String operation(Operation operation) {
         boolean isCas = operation.f().equals(Operation.CAS);
         return "the " + (operation.mode() == null ? "" : operation.mode() + " ")
@@ -74,12 +81,15 @@ public final class Phrases {
                         : "");
     }
 
-    /** The line that stands for the operations with the role {@link #SETUP}. */
+    /** Returns the line that stands for the operations with the role {@link #SETUP}. */
     public static String folded(int operations) {
         return operations + (operations == 1 ? " more operation leads" : " more operations lead") + " up to this state";
     }
 
-    /** A duration as the terminal and the pages show it. {@code millis} in {@code common.js} does the same in a browser. */
+    /**
+     * Returns a duration as the terminal and the pages show it. {@code millis} in {@code common.js} does the same in a
+     * browser.
+     */
     public static String duration(long nanos) {
         if (nanos >= 119_950_000_000L) {
             long seconds = Math.round(nanos / 1e9);
@@ -95,7 +105,7 @@ public final class Phrases {
         return BigDecimal.valueOf(nanos, 6).round(digits).stripTrailingZeros().toPlainString() + " ms";
     }
 
-    /** The text as the beginning of a sentence. */
+    /** Returns the text as the beginning of a sentence. */
     public static String capitalized(String text) {
         return Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }

@@ -1,4 +1,4 @@
-/** How explanations name values, keys and operations. Not API. */
+/** How explanations name values, keys and operations. The package is not API. */
 @NullMarked
 package dev.minos.checker.internal.text;
 

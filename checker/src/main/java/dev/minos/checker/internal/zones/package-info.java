@@ -1,5 +1,5 @@
 /**
- * The near-linear engine for registers whose values are written once. Start at {@link Zones}. Not API.
+ * The near-linear engine for registers whose values are written once. Start at {@link Zones}. The package is not API.
  *
  * <p>docs/design/checker.md, "Gaps", defines the items N, P, R and C. {@code Greedy} schedules them by these rules.
  *
@@ -21,8 +21,8 @@
  *
  * <p>At equal times releases come first, then deadlines in the order N, R, C, P, then forward blocks.
  *
- * <p>If the algorithm finishes, every item was placed within its window in a state that it accepts. An exchange argument
- * shows that it finishes whenever a valid schedule exists.
+ * <p>If the algorithm finishes, every item was placed within its window in a state that it accepts. An exchange
+ * argument shows that it finishes whenever a valid schedule exists.
  *
  * <p>Lemma 3. In a valid sequence an N, C or R can be removed, and a P can be inserted between blocks; a sequence
  * valid from present is valid from absent. Proof. Absent is the only state that anything needs, and each change

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One way in which everything so far may have happened, or rather a family of ways: the operations {@code done} have
- * taken effect, any of the blind writes in {@code free} may or may not have (right before some other write, seen at most
- * by those observations of its value that are in {@code free}), and that left the state {@code state}. Immutable.
+ * taken effect, any of the blind writes in {@code free} may or may not have (right before some other write, seen at
+ * most by those observations of its value that are in {@code free}), and that left the state {@code state}. Instances
+ * are immutable.
  *
  * @param done the open operations that have taken effect
  * @param free the open blind writes that could have, and the open observations that would then have, too
@@ -46,7 +47,7 @@ record Configuration(@Nullable Object state, Slots done, Slots free, int[] used)
         return out;
     }
 
-    /** The same, but that one of the uses of {@code number} is forgotten. */
+    /** Returns a copy in which one of the uses of {@code number} is forgotten. */
     Configuration withoutUse(int number) {
         int[] rest = new int[used.length - 1];
         int size = 0;
@@ -62,8 +63,9 @@ record Configuration(@Nullable Object state, Slots done, Slots free, int[] used)
     }
 
     /**
-     * Whether everything that can follow {@code other} can follow this, which has the same state: each of its ways is
-     * one of ours, but for observations that we need no more and crashed operations that we still have.
+     * Returns whether everything that can follow {@code other} can follow this configuration, which has the same state:
+     * each of its ways is one of ours, but for observations that we need no more and crashed operations that we still
+     * have.
      */
     boolean covers(Configuration other, Slots observations) {
         Slots most = done.or(free);

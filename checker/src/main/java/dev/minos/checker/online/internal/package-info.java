@@ -1,4 +1,4 @@
-/** The bounded-memory search behind the online checker. Not API. */
+/** The bounded-memory search behind the online checker. The package is not API. */
 @NullMarked
 package dev.minos.checker.online.internal;
 

@@ -16,12 +16,14 @@ public final class ByteSearch {
 
     private ByteSearch() {}
 
-    /** The eight bytes at {@code at}, the first in the lowest bits. */
+    /** Returns the eight bytes at {@code at}, the first in the lowest bits. */
     public static long word(byte[] bytes, int at) {
         return (long) LONGS.get(bytes, at);
     }
 
-    /** Like {@link #word}, but only {@code count} bytes, at most eight; the others are zero. */
+    /**
+     * Returns {@code count} bytes at {@code at}, at most eight, the first in the lowest bits. The other bytes are zero.
+     */
     public static long word(byte[] bytes, int at, int count) {
         if (at + 8 <= bytes.length && count > 0) {
             return word(bytes, at) & -1L >>> 64 - 8 * count;
@@ -33,7 +35,9 @@ public final class ByteSearch {
         return word;
     }
 
-    /** Whether two ranges of this length are equal. For a few bytes this is faster than {@link Arrays#equals}. */
+    /**
+     * Returns whether two ranges of this length are equal. For a few bytes this is faster than {@link Arrays#equals}.
+     */
     public static boolean equal(byte[] a, int aFrom, byte[] b, int bFrom, int length) {
         if (length <= 8) {
             return word(a, aFrom, length) == word(b, bFrom, length);
@@ -43,7 +47,7 @@ public final class ByteSearch {
                 : Arrays.equals(a, aFrom, aFrom + length, b, bFrom, bFrom + length);
     }
 
-    /** The first position of an ASCII character in {@code bytes[from, to)}, or {@code to}. */
+    /** Returns the first position of an ASCII character in {@code bytes[from, to)}, or {@code to}. */
     public static int indexOf(byte[] bytes, int from, int to, char wanted) {
         int i = from;
         for (; i <= to - 8; i += 8) {
@@ -58,7 +62,7 @@ public final class ByteSearch {
         return i;
     }
 
-    /** The first position of a quote, backslash, control character or non-ASCII byte, or {@code to}. */
+    /** Returns the first position of a quote, backslash, control character or non-ASCII byte, or {@code to}. */
     public static int endOfPlainText(byte[] bytes, int from, int to) {
         int i = from;
         for (; i <= to - 8; i += 8) {

@@ -1,4 +1,4 @@
-/** Reads a stream in blocks of bytes, which the scanners take apart. Not API. */
+/** Reads a stream in blocks of bytes, which the scanners take apart. The package is not API. */
 @NullMarked
 package dev.minos.history.internal.block;
 

@@ -8,9 +8,12 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The columns of a history, one row an operation in the order of invocation. Written by one builder. */
+/** The columns of a history, one row an operation in the order of invocation. One builder writes them. */
 public final class Columns {
-    /** In {@link #result}: the completion repeats its invocation, which the built-in models take as no result. */
+    /**
+     * The entry of {@link #result} for a completion that repeats its invocation, which the built-in models take as no
+     * result.
+     */
     public static final int ECHO = -2;
 
     private final List<GrowingColumn> all = new ArrayList<>(32);
@@ -20,7 +23,7 @@ public final class Columns {
     public int events;
 
     public final IntColumn invoked = add(new IntColumn(0));
-    /** Position of the completion event, {@code info} included. */
+    /** The position of the completion event, {@code info} included. */
     public final IntColumn ended = add(new IntColumn(History.NEVER));
 
     public final IntColumn process = add(new IntColumn(0));
@@ -40,7 +43,7 @@ public final class Columns {
     /** The node of the invocation, only where the completion names another. */
     public final ShortColumn askedNode = add(new ShortColumn((short) History.NONE));
 
-    /** 1 for an operation that is marked as final. */
+    /** The mark of final operations, which is 1 for them. */
     public final ShortColumn isFinal = add(new ShortColumn((short) 0));
 
     public final LongColumn version = add(new LongColumn(-1));
@@ -53,9 +56,15 @@ public final class Columns {
 
     public final LongColumn invokedNanos = add(new LongColumn(-1));
     public final LongColumn completedNanos = add(new LongColumn(-1));
-    /** The file's {@code index} of the invocation less its position: nothing to store for dense files. */
+    /**
+     * The file's {@code index} of the invocation less its position. A file without gaps in its indexes needs no storage
+     * for it.
+     */
     public final IntColumn invokedIndexShift = add(new IntColumn(0));
-    /** The lines of the two events less their positions, if {@link #hasLines}: nothing to store for one event a line. */
+    /**
+     * The lines of the two events less their positions, if {@link #hasLines}. A file with one event a line needs no
+     * storage for them.
+     */
     public final IntColumn invokedLineShift = add(new IntColumn(1));
 
     public final IntColumn endedLineShift = add(new IntColumn(1));
@@ -67,15 +76,18 @@ public final class Columns {
 
     public boolean hasLines;
 
-    /** What the reader did not use; a selection of rows does not keep these two. */
+    /**
+     * True if the reader left fields unused. A selection of rows keeps neither this flag nor
+     * {@link #firstLineOutOfOrder}.
+     */
     public boolean hasIgnoredFields;
 
     public long firstLineOutOfOrder;
 
-    /** Null unless the events were sorted by time. */
+    /** The clients' order among equal times; null unless the events were sorted by time. */
     public @Nullable EqualTimes ties;
 
-    /** A selection of rows does not keep them. */
+    /** The files from which the history was read. A selection of rows does not keep them. */
     public Sources sources = Sources.NONE;
 
     /** False if the order of the events means something only within each process. */
@@ -117,7 +129,7 @@ public final class Columns {
         version.set(row, version.get(from));
     }
 
-    /** The number of the result for the built-in models. */
+    /** Returns the number of the result for the built-in models. */
     public int resultOf(int row) {
         return Math.max(Values.NULL, result.get(row));
     }
@@ -152,7 +164,7 @@ public final class Columns {
         return of(this, rows);
     }
 
-    /** The rows of {@code from} that {@code rows} names. */
+    /** Returns a copy of the rows of {@code from} that {@code rows} names. */
     public static Columns of(Columns from, int[] rows) {
         Columns c = new Columns();
 

@@ -15,21 +15,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A history under construction. {@link dev.minos.history.HistoryBuilder} is its public face and documents the events;
- * the file readers also write to its columns and tables directly. One thread.
+ * the file readers also write to its columns and tables directly. Instances are for one thread.
  */
 public final class HistoryDraft {
-    /** Number of {@link Operation#MISMATCH} among the errors. */
+    /** The number of {@link Operation#MISMATCH} among the errors. */
     public static final int MISMATCH = 1;
 
     private static final int RETIRED = -2;
 
     /** What a reader saw of a file's layout, as far as the conventions of the built-in models depend on it. */
     public enum Trait {
-        /** Whole operations, not events. */
+        /** The records are whole operations, not events. */
         ROWS,
-        /** A layout in which {@code get} has always meant {@code read}. */
+        /** The layout is one in which {@code get} has always meant {@code read}. */
         ANY_SPELLING,
-        /** A column of outputs, beside that of values. */
+        /** The file has a column of outputs, beside that of values. */
         OUTPUTS,
         /** The outputs are in a column "result", which may as well say whether an operation succeeded. */
         RESULT_COLUMN,
@@ -44,7 +44,7 @@ public final class HistoryDraft {
     /** What the reading leaves open, so that it cannot support a pass. */
     public final List<String> unexplained = new ArrayList<>();
 
-    /** Of the file that it is read from. */
+    /** The format of the file that the history is read from. */
     public Format format = Format.JSONL;
 
     public final Columns columns = new Columns();
@@ -60,7 +60,7 @@ public final class HistoryDraft {
     public final short write = functions.id(Operation.WRITE);
     public final short cas = functions.id(Operation.CAS);
 
-    /** Per process the row of its open operation, {@link LongIntMap#ABSENT} or {@link #RETIRED}. */
+    /** For each process, the row of its open operation, {@link LongIntMap#ABSENT} or {@link #RETIRED}. */
     private final LongIntMap processes = new LongIntMap();
 
     private @Nullable BadInput misfit;
@@ -76,13 +76,13 @@ public final class HistoryDraft {
         errors.intern(Operation.MISMATCH);
     }
 
-    /** The line of the file that the following events come from. */
+    /** Sets the line of the file that the following events come from. */
     public void line(long number) {
         line = number;
         columns.hasLines = true;
     }
 
-    /** The record of the file's table that the next event comes from; -1 if it has none. */
+    /** Sets the record of the file's table that the next event comes from, or -1 if it has none. */
     public void record(int number) {
         record = number;
     }
@@ -127,7 +127,7 @@ public final class HistoryDraft {
         return invokeWhole(process, f, key, argument);
     }
 
-    /** An invocation with any argument, whatever its function. */
+    /** Adds an invocation with any argument, whatever its function. */
     public HistoryDraft invokeWhole(int process, String f, @Nullable Object key, @Nullable Object argument) {
         int row =
                 open(process, functions.id(f), key == null ? History.NONE : keys.intern(key), values.intern(argument));
@@ -140,7 +140,7 @@ public final class HistoryDraft {
         return invokePair(process, Operation.CAS, key, expected, replacement);
     }
 
-    /** A cas in any spelling. */
+    /** Adds the invocation of a cas, however its function is spelled. */
     public HistoryDraft invokePair(
             int process, String f, @Nullable Object key, @Nullable Object expected, @Nullable Object replacement) {
         invokeWhole(process, f, key, replacement);
@@ -148,7 +148,9 @@ public final class HistoryDraft {
         return this;
     }
 
-    /** Records what the latest invocation expected. It is no cas, so the built-in models do not see that. */
+    /**
+     * Records what the latest invocation expected. The invocation is no cas, so the built-in models do not see that.
+     */
     public void expecting(@Nullable Object expected) {
         if (expected != null) {
             columns.originals.keep(Originals.Part.EXPECTED, size() - 1, values.intern(expected));
@@ -165,7 +167,9 @@ public final class HistoryDraft {
         return this;
     }
 
-    /** The number of an operation's result, or {@link Columns#ECHO} for a cas that repeats its pair of values. */
+    /**
+     * Returns the number of an operation's result, or {@link Columns#ECHO} for a cas that repeats its pair of values.
+     */
     public int result(int row, @Nullable Object result) {
         try {
             boolean isPair = columns.expected.get(row) != History.NONE;
@@ -184,7 +188,7 @@ public final class HistoryDraft {
         }
     }
 
-    /** Whether the value is that of the operation's invocation. */
+    /** Returns whether the value is that of the operation's invocation. */
     public boolean repeats(int row, Object value) {
         return columns.expected.get(row) == History.NONE
                 ? values.holds(columns.argument.get(row), value)
@@ -220,7 +224,7 @@ public final class HistoryDraft {
         return end(process, Outcome.INFO, error);
     }
 
-    /** The outcome is unknown, but the process goes on, as it may in a table of operations. */
+    /** Records that the outcome is unknown, but the process goes on, as it may in a table of operations. */
     public HistoryDraft unknown(int process, @Nullable String error) {
         info(process, error);
         processes.put(process, LongIntMap.ABSENT);
@@ -244,17 +248,17 @@ public final class HistoryDraft {
         }
     }
 
-    /** How many events have been added. */
+    /** Returns how many events have been added. */
     public int events() {
         return columns.events;
     }
 
-    /** How many operations have been invoked. */
+    /** Returns how many operations have been invoked. */
     public int size() {
         return columns.size;
     }
 
-    /** The events of processes without a number. */
+    /** Returns the events of processes without a number. */
     public List<Event> otherEvents() {
         return List.copyOf(events);
     }
@@ -284,7 +288,7 @@ public final class HistoryDraft {
         }
     }
 
-    /** Adds an invocation and gives its row. */
+    /** Adds an invocation and returns its row. */
     private int open(int process, short f, int key, int argument) {
         int state = processes.get(process);
         if (state == RETIRED) {
@@ -307,7 +311,7 @@ public final class HistoryDraft {
         return row;
     }
 
-    /** Adds a completion and gives the row of its operation. */
+    /** Adds a completion and returns the row of its operation. */
     private int close(int process, Outcome outcome) {
         int row = processes.get(process);
         if (row < 0) {
@@ -321,13 +325,13 @@ public final class HistoryDraft {
         return row;
     }
 
-    /** Whether the operation is a write or a cas. */
+    /** Returns whether the operation is a write or a cas. */
     public boolean storesArgument(int row) {
         short f = columns.f.get(row);
         return f == write || f == cas;
     }
 
-    /** The row of the process' open operation, negative when it has none. */
+    /** Returns the row of the process' open operation, or a negative number if it has none. */
     public int openRow(int process) {
         return processes.get(process);
     }

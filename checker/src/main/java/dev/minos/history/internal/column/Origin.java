@@ -23,24 +23,28 @@ public record Origin(
         List<String> rules,
         List<String> unexplained,
         @Nullable File file) {
-    /** Of a history that was built in memory. */
+    /** The origin of a history that was built in memory. */
     public static final Origin NONE = new Origin(false, true, Sources.NONE, List.of(), List.of(), null);
 
     /** A file that can be read again. */
     public interface File {
-        /** The plausible layouts other than the present one. */
+        /** Returns the plausible layouts other than the present one. */
         List<Layout> layouts();
 
-        /** The fields that the reader did not use. */
+        /** Returns the fields that the reader did not use. */
         List<Field> unused();
 
         History read(List<String> rules) throws IOException;
 
-        /** The name of the field with this meaning, as a rule would give it. */
+        /** Returns the name of the field with this meaning, as a rule would give it. */
         String nameOf(String meaning);
     }
 
-    /** @param contents gives the text of each record, which is empty if it lacks the field */
+    /**
+     * A field of the file that the reader did not use.
+     *
+     * @param contents gives the text of each record, which is empty if it lacks the field
+     */
     public record Field(String name, IntFunction<String> contents) {
         public String at(int record) {
             return contents.apply(record);
@@ -54,7 +58,7 @@ public record Origin(
      */
     public record Layout(boolean isStated, String evidence, String question, List<String> rules) {}
 
-    /** For a part of the history, which this function selects. */
+    /** Returns the origin of the part of the history that the function selects. */
     public Origin ofPart(UnaryOperator<History> part) {
         File whole = file;
         return whole == null

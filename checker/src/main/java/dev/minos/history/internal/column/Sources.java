@@ -24,19 +24,21 @@ public record Sources(NavigableMap<Long, String> files, Set<Long> sorted, List<T
         }
     }
 
-    /** A torn last line. It {@code hidesUpdate} if it may stand for one that the history lacks. */
+    /** A torn last line. It {@code hidesUpdate} if it may stand for an update that the history lacks. */
     public record Tear(long line, String description, boolean hidesUpdate) {}
 
     public boolean isJoined() {
         return !files.isEmpty();
     }
 
-    /** The number of lines before the file of this line. */
+    /** Returns the number of lines before the file of this line. */
     public long start(long line) {
         return Objects.requireNonNullElse(files.lowerKey(line), 0L);
     }
 
-    /** The same if that file is in the order of time, and otherwise -1. */
+    /**
+     * Returns the number of lines before the file of this line if that file is in the order of time, and otherwise -1.
+     */
     public long sortedFile(long line) {
         return !sorted.isEmpty() && sorted.contains(start(line)) ? start(line) : -1;
     }
@@ -45,7 +47,11 @@ public record Sources(NavigableMap<Long, String> files, Set<Long> sorted, List<T
         return new Place(Objects.requireNonNull(files.get(start(line))), line - start(line));
     }
 
-    /** @param file the name of a history that is not joined */
+    /**
+     * Returns the exception for a problem, which names the line in its own file.
+     *
+     * @param file the name of a history that is not joined
+     */
     public HistoryFormatException refusal(String file, long line, String problem) {
         Place place = isJoined() ? place(line) : new Place(file, line);
         return new HistoryFormatException(place.file(), place.line(), problem);

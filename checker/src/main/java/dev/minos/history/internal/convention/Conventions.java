@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Interprets recorded operations for the built-in models. Their engines work on the columns of a history, so the
- * interpretation goes there, once, and {@link Columns#reinterpret} keeps what was recorded for every other model. What only
- * the built-in models cannot use is a {@linkplain HistoryDraft#misfit misfit}. One thread, one history.
+ * interpretation goes there, once, and {@link Columns#reinterpret} keeps what was recorded for every other model. What
+ * only the built-in models cannot use is a {@linkplain HistoryDraft#misfit misfit}. An instance serves one thread and
+ * one history.
  */
 public final class Conventions {
     private final HistoryDraft to;
@@ -48,7 +49,7 @@ public final class Conventions {
         }
     }
 
-    /** The value of an event without a key may hold that key. */
+    /** Notes a misfit if the value of an event without a key may hold that key. */
     private void doubtKeyless(int row, String name) {
         String f = Functions.standard(name);
         Object argument = to.values.get(columns.argument.get(row));
@@ -89,7 +90,10 @@ public final class Conventions {
         }
     }
 
-    /** A cas that found no key is a mismatch that saw nil. A delete returns whether it found its key. */
+    /**
+     * Interprets an operation that found no key. A cas that found no key is a mismatch that saw nil. A delete returns
+     * whether it found its key.
+     */
     private void answerAbsence(int row) {
         Object argument = to.values.get(columns.argument.get(row));
         if (to.functions.all().get(columns.f.get(row)).equals(Operation.DELETE)) {
@@ -117,7 +121,10 @@ public final class Conventions {
         }
     }
 
-    /** The two values of a cas are only another form of its argument, so nothing recorded is lost. */
+    /**
+     * Splits the argument of a cas into the expected and the new value. The two values of a cas are only another form
+     * of its argument, so nothing recorded is lost.
+     */
     private void splitCas(int row) {
         if (!(to.values.get(columns.argument.get(row)) instanceof List<?> pair) || pair.size() != 2) {
             misfit(
@@ -134,7 +141,7 @@ public final class Conventions {
         columns.argument.set(row, to.values.intern(pair.get(1)));
     }
 
-    /** A cas that returned false is a mismatch. */
+    /** Turns a cas that returned false into a mismatch. */
     public static void answerCas(HistoryDraft to, int row) {
         Columns columns = to.columns;
         if (columns.f.get(row) == to.cas
@@ -146,7 +153,10 @@ public final class Conventions {
         }
     }
 
-    /** Among operations with keys, one without would be checked as a register of its own. */
+    /**
+     * Notes a misfit if an operation has no key while others have one, because it would be checked as a register of its
+     * own.
+     */
     public void requireKeys() {
         List<String> names = to.functions.all();
         boolean hasKeys = false;

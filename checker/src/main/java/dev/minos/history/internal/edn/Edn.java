@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Values as EDN. */
+/** Prints values as EDN. */
 public final class Edn {
     private Edn() {}
 
@@ -36,7 +36,7 @@ public final class Edn {
         } else if (value instanceof Map<?, ?> map) {
             map(map, out);
         } else {
-            out.append(value); // numbers, booleans, EdnText
+            out.append(value); // The value is a number, a boolean or an EdnText.
         }
     }
 
@@ -80,7 +80,7 @@ public final class Edn {
         out.append('"');
     }
 
-    /** A keyword without its colon, a string, or else the printed form. */
+    /** Returns a keyword without its colon, a string, or else the printed form. */
     public static String name(@Nullable Object value) {
         if (value instanceof String text) {
             return text;

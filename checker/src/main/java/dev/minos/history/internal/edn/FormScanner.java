@@ -11,9 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Scans the values that most records of JSON and EDN consist of, straight from bytes: null, booleans, whole numbers, keywords,
- * ASCII strings without escapes, and lists, sets and maps of these. It gives the same values as Jackson and {@link EdnReader},
- * and gives up on anything else, malformed or not. One thread.
+ * Scans the values that most records of JSON and EDN consist of, straight from bytes: null, booleans, whole numbers,
+ * keywords, ASCII strings without escapes, and lists, sets and maps of these. It gives the same values as Jackson and
+ * {@link EdnReader}, and gives up on anything else, malformed or not. Instances are for one thread.
  */
 public class FormScanner extends ByteCursor {
     /** The result for a value that is left to the general parser. */
@@ -52,7 +52,7 @@ public class FormScanner extends ByteCursor {
         return i;
     }
 
-    /** Whether the latest number or literal is all of its token. */
+    /** Returns whether the latest number or literal is all of its token. */
     protected final boolean endsToken() {
         return at == end || !IN_TOKEN[bytes[at] & 0xff];
     }

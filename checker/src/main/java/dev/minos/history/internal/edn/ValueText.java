@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Values for messages: as EDN if they come from EDN or JSON cannot express them, otherwise as JSON. */
+/** Prints values for messages: as EDN if they come from EDN or JSON cannot express them, otherwise as JSON. */
 public final class ValueText {
     /** Spaces that look like the usual one, or like none, and control characters, which a terminal would obey. */
     private static final Pattern UNUSUAL_SPACE = Pattern.compile("[\\p{Cc}\\p{Z}\\u200b\\u2060\\ufeff&&[^ ]]");

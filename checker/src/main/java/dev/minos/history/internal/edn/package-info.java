@@ -1,4 +1,7 @@
-/** The syntax of EDN: a reader for all of it, a fast scanner for its common forms, and a printer. Not API. */
+/**
+ * The syntax of EDN: a reader for all of it, a fast scanner for its common forms, and a printer. The package is not
+ * API.
+ */
 @NullMarked
 package dev.minos.history.internal.edn;
 

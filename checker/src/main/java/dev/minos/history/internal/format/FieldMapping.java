@@ -25,7 +25,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Rewrites the events or rows of a table into the standard fields, as {@code --field} says. One thread, one file. */
+/**
+ * Rewrites the events or rows of a table into the standard fields, as {@code --field} says. An instance serves one
+ * thread and one file.
+ */
 final class FieldMapping {
     private final List<String> written;
     private final List<FieldRule> rules = new ArrayList<>();
@@ -66,7 +69,7 @@ final class FieldMapping {
         events = new EventMapping(responses, meanings);
     }
 
-    /** A fresh mapping with the same rules, which leaves unknown outcomes as they are. */
+    /** Returns a fresh mapping with the same rules, which leaves unknown outcomes as they are. */
     FieldMapping forSample() {
         FieldMapping sample = new FieldMapping(written, keys);
         sample.responses.sample();
@@ -77,13 +80,13 @@ final class FieldMapping {
         return !rules.isEmpty();
     }
 
-    /** Whether a rule names the field, or one inside it. */
+    /** Returns whether a rule names the field, or one inside it. */
     boolean names(String field) {
         return parents.contains(field)
                 || rules.stream().anyMatch(rule -> rule.field().equals(field));
     }
 
-    /** The standard fields that had content where the field that is named in their place was null. */
+    /** Returns the standard fields that had content where the field that is named in their place was null. */
     List<String> shadowed() {
         return responses.shadowed();
     }
@@ -92,7 +95,7 @@ final class FieldMapping {
         return meanings.contains(meaning);
     }
 
-    /** A copy of the table with the rules applied. */
+    /** Returns a copy of the table with the rules applied. */
     Table apply(Table table) {
         if (rules.isEmpty() || table.size() == 0) {
             return table.copy(table.size());
@@ -116,7 +119,10 @@ final class FieldMapping {
         return to;
     }
 
-    /** The standard fields that the rules fill. Of several fields with one meaning, the first that is not empty counts. */
+    /**
+     * Returns the standard fields that the rules fill. Of several fields with one meaning, the first that is not empty
+     * counts.
+     */
     private Map<String, Field> renamed(Table from) {
         Map<String, Field> renamed = new LinkedHashMap<>();
         for (FieldRule rule : renamings) {
@@ -138,7 +144,7 @@ final class FieldMapping {
         return renamed;
     }
 
-    /** An output is null where a map that would hold it is. */
+    /** Sets an output to null where a map that would hold it is null. */
     private static void takeNullParents(Table from, String path, Field outputs) {
         for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', dot + 1)) {
             Field parent = from.field(path.substring(0, dot));
@@ -150,7 +156,10 @@ final class FieldMapping {
         }
     }
 
-    /** A standard field keeps its content where the record lacks the one that is named in its place. */
+    /**
+     * Puts a renamed field in the place of a standard one. A standard field keeps its content where the record lacks
+     * the one that is named in its place.
+     */
     private void replace(Table table, String name, Field renamed) {
         Field standard = table.field(name);
         for (int record = standard.occurs(table.size()) ? 0 : table.size(); record < table.size(); record++) {
@@ -216,7 +225,10 @@ final class FieldMapping {
             }
         }
 
-        /** Also removes the fields that the rules account for, so that they are not reported as ignored. */
+        /**
+         * Returns the rules that match a row, and removes the fields that the rules account for, so that they are not
+         * reported as ignored.
+         */
         private List<RuleMatcher> match(Row row) {
             List<RuleMatcher> matched = new ArrayList<>();
             for (Place place : places) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record FieldRule(
         String meaning, String field, @Nullable String content) {
-    /** If several apply to an operation, the first counts. */
+    /** The outcomes that a rule can mean. If several apply to an operation, the first counts. */
     static final List<String> OUTCOMES = List.of("info", "fail", "absent", "mismatch", "ok");
 
     private static final List<String> FIELDS = List.of(
@@ -27,7 +27,7 @@ public record FieldRule(
             Pattern.compile("(?i)|f(alse)?|no?|off|-?0+([.,]0+)?|null|nil|<nil>|none|\\\\N");
     private static final Pattern TRUE = Pattern.compile("(?i)t(rue)?|y(es)?|on|1([.,]0+)?");
 
-    /** Throws {@link IllegalArgumentException} if the text is no rule. */
+    /** Parses a rule, and throws {@link IllegalArgumentException} if the text is no rule. */
     public static FieldRule parse(String text) {
         String[] sides = text.split("=", 2);
         String meaning = sides[0];
@@ -43,18 +43,18 @@ public record FieldRule(
                 meaning.intern(), source[0].intern(), source.length == 2 ? source[1] : isWord ? "true" : null);
     }
 
-    /** Whether a rule with this field or content survives being printed and pasted. */
+    /** Returns whether a rule with this field or content survives being printed and pasted. */
     public static boolean isPrintable(String part) {
         return part.matches("[^,\\p{Cc}]{1,100}");
     }
 
-    /** The option that states these rules, quoted for a shell. */
+    /** Returns the option that states these rules, quoted for a shell. */
     public static String option(List<String> rules) {
         String all = String.join(",", rules);
         return "--field " + (all.matches("[\\w.,:=-]*") ? all : "'" + all.replace("'", "'\\''") + "'");
     }
 
-    /** What to append to a refusal; empty without a guess. */
+    /** Returns the advice to append to a refusal, which is empty if there is no guess. */
     public static String advice(List<String> guess) {
         return guess.isEmpty() ? "" : ". If this guess is right, add " + option(guess);
     }
@@ -78,7 +78,7 @@ public record FieldRule(
                 && (text.equals("true") || !FALSE.matcher(text).matches());
     }
 
-    /** Whether the text is a known spelling of true or false. */
+    /** Returns whether the text is a known spelling of true or false. */
     public static boolean isBoolean(String text) {
         return !isTrue(text) || text.equals("true") || TRUE.matcher(text).matches();
     }
@@ -88,12 +88,15 @@ public record FieldRule(
         return meaning + "=" + field + (content == null || content.equals("true") ? "" : ":" + content);
     }
 
-    /** Go omits zero values, so a missing field is as good as false, 0 or an empty text. */
+    /**
+     * Returns whether a content differs from the zero values. Go omits zero values, so a missing field is as good as
+     * false, 0 or an empty text.
+     */
     public static boolean isSet(@Nullable Object content) {
         return !UNSET.contains(text(content).toLowerCase(Locale.ROOT));
     }
 
-    /** A number or an ISO time as a number that can be compared; NaN for any other text. */
+    /** Returns a number or an ISO time as a number that can be compared, or NaN for any other text. */
     public static double time(String text) {
         IsoTime iso = IsoTime.parse(text);
         return iso != null

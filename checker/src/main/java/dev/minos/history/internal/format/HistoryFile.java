@@ -53,7 +53,7 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
         /** The format that the latest reading detected. */
         private volatile @Nullable Format format;
 
-        /** Null unless records are kept that a reading with rules, or one without, would get. */
+        /** Returns the kept records if they suit a reading with rules, or one without, and otherwise null. */
         private @Nullable FileTable get(boolean hasRules) {
             FileTable read = records.get();
             return read != null && (read.isForAnyRules() || hadRules == hasRules) ? read : null;
@@ -66,6 +66,8 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
     }
 
     /**
+     * A history with what its reading found out about the file.
+     *
      * @param source the file with the rules that were applied, including a guessed one
      * @param shadowed the standard fields whose content a rule replaced with null
      * @param hasIgnoredFields whether the file has fields whose meaning the reader may have missed
@@ -86,11 +88,11 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
 
     /** The names under which the built-in models get the functions. */
     public enum Naming {
-        /** Those of events stay. */
+        /** The functions of events keep the names that they have in the file. */
         AS_WRITTEN,
-        /** Those that the built-in models know. */
+        /** Functions get the names that the built-in models know. */
         STANDARD,
-        /** The same, but the file is not refused for what only the built-in models need. */
+        /** Functions get their standard names, but the file is not refused for what only the built-in models need. */
         FOR_OWN_MODEL
     }
 
@@ -98,7 +100,7 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
         return read(naming, bytesRead, List.of());
     }
 
-    /** The same with further notes. */
+    /** Reads the file, and adds {@code notes} to those of the history. */
     public Report read(Naming naming, LongConsumer bytesRead, List<String> notes) throws IOException {
         synchronized (kept) {
             Map<String, TornLine> refused = new HashMap<>();
@@ -147,7 +149,7 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
         }
     }
 
-    /** With rules, events need not be on a line each. */
+    /** Returns the format in which to read a file. With rules, events need not be on a line each. */
     private static Format formatFor(Format format, boolean hasRules) {
         return hasRules && format == Format.JSONL ? Format.JSON : format;
     }
@@ -186,7 +188,10 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
         }
     }
 
-    /** A model of the user's own would take an operation as done although "result" may say that it failed. */
+    /**
+     * Refuses a file in which "result" is false. A model of the user's own would take an operation as done although
+     * "result" may say that it failed.
+     */
     private static void refuseFalseResult(HistoryDraft draft) {
         History history = History.of(draft);
         for (int op = 0; op < history.size(); op++) {
@@ -196,18 +201,24 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
         }
     }
 
-    /** A file in no known format gets the one in which rules for its fields would read it. */
+    /**
+     * Returns the format of the file. A file in no known format gets the one in which rules for its fields would read
+     * it.
+     */
     public Format format() throws IOException {
         Format known = options.format() == null ? kept.format : options.format();
         return known == null ? detect(file).closestFormat() : known;
     }
 
-    /** Jepsen's tests add fields and fail reads freely, but in these formats both may mean anything. */
+    /**
+     * Returns whether the format is one that users lay out themselves. Jepsen's tests add fields and fail reads freely,
+     * but in such a format both may mean anything.
+     */
     public static boolean isHomeMade(Format format) {
         return format == Format.JSONL || format == Format.JSON || format == Format.CSV;
     }
 
-    /** Whether {@code --field} applies to the format. */
+    /** Returns whether {@code --field} applies to the format. */
     public static boolean hasNamedFields(Format format) {
         return format != Format.JEPSEN_TXT && format != Format.JEPSEN_LOG && format != Format.PLUME;
     }
@@ -218,8 +229,8 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
     }
 
     /**
-     * The records of the file or the joined files with the rules applied, up to the first mistake in the syntax. Unknown
-     * outcomes stay as they are. The table is empty if the fields of the format have no names.
+     * Returns the records of the file or the joined files with the rules applied, up to the first mistake in the
+     * syntax. Unknown outcomes stay as they are. The table is empty if the fields of the format have no names.
      */
     public Table table() throws IOException {
         synchronized (kept) {
@@ -345,7 +356,10 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
         }
     }
 
-    /** {@link GZIPInputStream} tells of data cut short by the end of the file, with or without a word. */
+    /**
+     * Returns the exception for a damaged gzip file. {@link GZIPInputStream} reports truncated data as an end of file,
+     * with or without a message.
+     */
     static HistoryFormatException damaged(Path file, IOException e) {
         String how = e instanceof EOFException ? "it ends too early" : "its data is corrupt";
         return new HistoryFormatException(file.toString(), 1, "a damaged gzip file: " + how);

@@ -11,7 +11,10 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Decides how an operation ended, in the same way for a row and for an event. One thread, one file. */
+/**
+ * Decides how an operation ended, in the same way for a row and for an event. An instance serves one thread and one
+ * file.
+ */
 public final class OutcomeRules {
     /** The end of the refusal of unknown words. */
     public static final String MEANINGS =
@@ -34,11 +37,11 @@ public final class OutcomeRules {
             @Nullable String errorField,
             List<RuleMatcher> matched) {}
 
-    /** These may report an absent key in a word. A false flag in them may only be Go's zero value. */
+    /** The updates that may report an absent key in a word. A false flag in them may only be Go's zero value. */
     private static final List<String> READING_UPDATES = List.of(Operation.CAS, "txn");
 
     private final List<FieldRule> rules;
-    /** Whether an {@code ok} rule names a field that has no other meaning, so that success is no longer the default. */
+    /** True if an {@code ok} rule names a field that has no other meaning, so that success is no longer the default. */
     private boolean needsOk;
 
     private final WordCounts unknownWords = new WordCounts();
@@ -56,7 +59,10 @@ public final class OutcomeRules {
         }
     }
 
-    /** One of {@link FieldRule#OUTCOMES}: what the record says without any rule. Null if its word is unknown. */
+    /**
+     * Returns what the record says without any rule, as one of {@link FieldRule#OUTCOMES}, or null if its word is
+     * unknown.
+     */
     static @Nullable String own(Completion completion) {
         String word = completion.word();
         if (completion.stated().isEmpty()) {
@@ -73,7 +79,10 @@ public final class OutcomeRules {
         };
     }
 
-    /** The same with the rules. After a null, {@link #report} refuses the file. */
+    /**
+     * Returns the outcome under the rules, as one of {@link FieldRule#OUTCOMES}, or null if the word is unknown. After
+     * a null, {@link #report} refuses the file.
+     */
     @Nullable
     String decide(Completion completion) {
         String own = own(completion);
@@ -97,7 +106,7 @@ public final class OutcomeRules {
         return own;
     }
 
-    /** The outcome of the first rule that applies; null if none does. */
+    /** Returns the outcome of the first rule that applies, or null if none does. */
     private static @Nullable String ruled(Completion completion, @Nullable String own) {
         // A false flag of success says less than a rule that explains the error.
         boolean isExplained = false;

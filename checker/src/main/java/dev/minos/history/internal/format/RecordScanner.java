@@ -12,24 +12,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fast path for JSON and EDN: puts the fields of a record into a table, if it has the shape that recorders write. Any other
- * goes to the general parser, which also says what is wrong with it. {@code FastPathProperties} holds that they agree. One thread.
+ * The fast path for JSON and EDN: puts the fields of a record into a table, if it has the shape that recorders write.
+ * Any other record goes to the general parser, which also says what is wrong with it. {@code FastPathProperties} checks
+ * that the two agree. Instances are for one thread.
  */
 final class RecordScanner extends FormScanner implements ScannedInput.Scanner {
-    /** Wider records are rare. */
+    /** The most fields of a record on the fast path. Wider records are rare. */
     private static final int MOST_FIELDS = 40;
 
     private final Table table;
     /** The fields that show that a map is no record: the verdict of Jepsen's results, or a list that wraps the history. */
     private final Set<String> reserved;
 
-    /** By position, the fields of the latest records. The next record mostly has the same. */
+    /** The fields of the latest records, by position. The next record mostly has the same. */
     private final @Nullable Name[] latest = new Name[MOST_FIELDS];
 
     /** A field, and the bytes of its name with the one that ends it. {@code start} has up to eight of them, under a mask. */
     private record Name(Field field, byte[] spelling, long start, long mask, boolean isReserved) {}
 
-    /** Whether a comma must come first, as in an array of JSON. */
+    /** True if a comma must come before the next record, as in an array of JSON. */
     boolean followsComma;
     /** The line ends in the white space before the latest record. */
     int lineEndsBefore;
@@ -60,7 +61,7 @@ final class RecordScanner extends FormScanner implements ScannedInput.Scanner {
         return -1;
     }
 
-    /** Consumes a name and its content; false if either is unusual. */
+    /** Consumes a name and its content. Returns false if either is unusual. */
     private boolean field(int position) {
         if (skipBlanks() != (json ? '"' : ':')) {
             return false;
@@ -89,7 +90,7 @@ final class RecordScanner extends FormScanner implements ScannedInput.Scanner {
         return isNext;
     }
 
-    /** Consumes any name; null if it is unusual. */
+    /** Consumes any name and returns it, or null if it is unusual. */
     private @Nullable Name name() {
         int from = at + 1;
         int to = !json ? skipKeyword() : skipString() ? at - 1 : end;

@@ -24,9 +24,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what the cells of a row mean: its function, key, argument, outcome and result. One thread, one table. */
+/**
+ * Decides what the cells of a row mean: its function, key, argument, outcome and result. An instance serves one thread
+ * and one table.
+ */
 final class RowMeanings {
-    /** These always take an argument, so their only value is no result. */
+    /** The functions that always take an argument, so their only value is no result. */
     private static final Set<String> INSERTIONS = Set.of("append", "add", "enqueue");
 
     private static final Pattern TOKEN = Pattern.compile("(?i)token|" + JepsenEvents.FENCE + ".*");
@@ -48,15 +51,24 @@ final class RowMeanings {
     private final Column output;
 
     private final boolean hasOutputs;
-    /** Whether it is a CSV table of appended texts, and whether one of them starts with a bracket. */
+    /**
+     * These flags say whether the table is a CSV table of appended texts, and whether one of them starts with a
+     * bracket.
+     */
     private final boolean hasAppends;
 
     private final boolean hasBrackets;
     private final boolean hasInsertions;
-    /** Whether an output {@code [key x]} means x. It need not if such a list was written, or if collections are read bare. */
+    /**
+     * True if an output {@code [key x]} means x. It need not if such a list was written, or if collections are read
+     * bare.
+     */
     private final boolean outputsRepeatKeys;
 
-    /** {@code alike} has one row of each group that agrees in all but its process, key and times. */
+    /**
+     * Prepares the interpretation of a table. {@code alike} has one row of each group that agrees in all but its
+     * process, key and times.
+     */
     RowMeanings(RowFiles files, List<Row> alike, ReadOptions.Keys keys, HistoryDraft to) {
         this.keys = keys;
         this.to = to;
@@ -81,7 +93,7 @@ final class RowMeanings {
         }
     }
 
-    /** Whether the meaning of a row may depend on this column, which was not recognized. */
+    /** Returns whether the meaning of a row may depend on this column, which was not recognized. */
     static boolean isVersion(String name) {
         return name.equalsIgnoreCase("version") || TOKEN.matcher(name).matches();
     }
@@ -147,7 +159,10 @@ final class RowMeanings {
         columns.node.set(op, to.nodes.id(row.text(Column.NODE)));
     }
 
-    /** An exporting program spells a value in one way, so two spellings among the updates may be two values. */
+    /**
+     * Notes how an update spells its value. An exporting program spells a value in one way, so two spellings among the
+     * updates may be two values.
+     */
     private void noteSpelling(Object value, String text) {
         String first = spellings.computeIfAbsent(value, unused -> text);
         if (first.equalsIgnoreCase(text) && !first.equals(text) && to.unexplained.isEmpty()) {
@@ -175,7 +190,7 @@ final class RowMeanings {
             Object actual = cell(row, Column.ACTUAL);
             columns.actual.set(op, actual == null ? History.NONE : to.values.intern(actual));
         } else if (isOutput(row)) {
-            // To the built-in models, it may still say whether the operation succeeded.
+            // To the built-in models, the output may still say whether the operation succeeded.
             columns.result.set(op, to.values.intern(cell(row, output)));
         }
     }
@@ -197,7 +212,10 @@ final class RowMeanings {
         return row.word(Column.OUTCOME).equals("false") ? Ground.FLAG : Ground.STATED;
     }
 
-    /** The store's version, or the fencing token of an acquire, under the names that events have; -1 if there is none. */
+    /**
+     * Returns the store's version, or the fencing token of an acquire, under the names that events have, or -1 if there
+     * is none.
+     */
     private long version(Row row) {
         long version = -1;
         for (String name : row.header().ignored()) {
@@ -225,7 +243,10 @@ final class RowMeanings {
         return result;
     }
 
-    /** Whether the one value of a table without outputs may be a result. A putIfAbsent may really return nothing. */
+    /**
+     * Returns whether the one value of a table without outputs may be a result. A putIfAbsent may really return
+     * nothing.
+     */
     private static boolean mayReturnValue(String f) {
         return !Functions.repeatsArgument(f) && !f.startsWith("put") && !INSERTIONS.contains(f);
     }
@@ -254,7 +275,7 @@ final class RowMeanings {
                 || (isOutput(row) && row.word(output).equals("false"));
     }
 
-    /** Whether the row has an output in the column of outcomes. */
+    /** Returns whether the row has an output in the column of outcomes. */
     private boolean isOutput(Row row) {
         return output == Column.OUTCOME && OutcomeWords.isStated(row) && !OutcomeWords.isFailure(row.word(output));
     }
@@ -311,7 +332,7 @@ final class RowMeanings {
         return isCsv && cell instanceof List<?> ? CsvCells.asCells(cell, levelsOfCells(row, column)) : cell;
     }
 
-    /** How many levels of an array hold values that other rows may have as whole cells. */
+    /** Returns how many levels of an array hold values that other rows may have as whole cells. */
     private int levelsOfCells(Row row, Column column) {
         String f = f(row);
         if (keys == ReadOptions.Keys.INDEPENDENT || !Functions.KNOWN.contains(f)) {

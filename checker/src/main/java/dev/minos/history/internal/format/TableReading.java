@@ -20,10 +20,11 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reading of a table: applies the rules of {@code --field}, and turns the rows or events into operations. One caller.
+ * One reading of a table: applies the rules of {@code --field}, and turns the rows or events into operations. An
+ * instance has one caller.
  *
- * <p>Events that need no sorting can become operations batch by batch. So a large file of them is not kept, which would double
- * the memory, unless it has fields about which a doubt will ask. A second thread interprets each batch while the
+ * <p>Events that need no sorting can become operations batch by batch. So a large file of them is not kept, which would
+ * double the memory, unless it has fields about which a doubt will ask. A second thread interprets each batch while the
  * syntax fills the next.
  */
 final class TableReading {
@@ -92,7 +93,7 @@ final class TableReading {
                 .anyMatch(name -> !JepsenEvents.isField(name) && !mapping.names(name));
     }
 
-    /** The first record decides. */
+    /** Returns whether the table has rows rather than events. The first record decides. */
     private boolean isOfRows(Table table) {
         if (isOfRows == null) {
             isOfRows = format == Format.CSV

@@ -5,11 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/** Counts the first few distinct words of a field, for a message. One thread. */
+/** Counts the first few distinct words of a field, for a message. Instances are for one thread. */
 final class WordCounts {
     private static final int MOST = 12;
 
-    /** By the word as it is printed, with its context after a line end. */
+    /** The count of each word as it is printed, with its context after a line end. */
     private final Map<String, int[]> counts = new LinkedHashMap<>();
 
     private int others;
@@ -18,7 +18,7 @@ final class WordCounts {
         add(word, "");
     }
 
-    /** The same word is counted separately for each context, which is printed after it. */
+    /** Counts a word. Each context of a word is counted separately, and is printed after the word. */
     void add(String word, String context) {
         int[] count = context.isEmpty() ? counts.get(word) : null;
         if (count == null) {

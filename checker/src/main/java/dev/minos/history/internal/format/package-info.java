@@ -1,4 +1,7 @@
-/** Readers of history files, which record each operation as it is written; start at {@code HistoryFile}. Not API. */
+/**
+ * Readers of history files, which record each operation as it is written; start at {@code HistoryFile}. The package is
+ * not API.
+ */
 @NullMarked
 package dev.minos.history.internal.format;
 

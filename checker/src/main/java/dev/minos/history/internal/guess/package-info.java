@@ -1,4 +1,4 @@
-/** Guesses the rules of {@code --field} that a file lacks; start at {@code GuessingReader}. Not API. */
+/** Guesses the rules of {@code --field} that a file lacks; start at {@code GuessingReader}. The package is not API. */
 @NullMarked
 package dev.minos.history.internal.guess;
 

@@ -10,12 +10,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The header of a table, or the field names of a JSON object, matched to columns. Immutable. */
+/** The header of a table, or the field names of a JSON object, matched to columns. Instances are immutable. */
 public final class Header {
     private static final Pattern NOT_A_LETTER = Pattern.compile("[^\\p{L}\\p{N}]+");
     private static final String UNIT =
             "(ns|nanos|nanoseconds|us|μs|micros|microseconds|ms|millis|milliseconds|s|secs?|seconds)";
-    /** {@code start_time_ms}, {@code Start (ms)}, {@code startedAt}, {@code t_start}; {@code _ts} is no unit. */
+    /**
+     * The names of time columns, such as {@code start_time_ms}, {@code Start (ms)}, {@code startedAt} and
+     * {@code t_start}. The suffix {@code _ts} is no unit.
+     */
     private static final Pattern TIME = Pattern.compile("(?:t|ts|time)?("
             + String.join("|", Column.START.names()) + "|" + String.join("|", Column.END.names())
             + ")(?:timestamp|time|ts|at)?(?:utc)?" + UNIT + "?");
@@ -24,7 +27,7 @@ public final class Header {
             List.of(Column.PROCESS, Column.F, Column.KEY, Column.VALUE, Column.START, Column.END);
 
     private final List<String> names;
-    /** By the ordinal of the column; -1 if it is absent. */
+    /** The position of each column, by its ordinal; -1 if it is absent. */
     private final int[] positions = new int[Column.values().length];
 
     private final List<String> ignored = new ArrayList<>();
@@ -33,7 +36,7 @@ public final class Header {
 
     private @Nullable String repeated;
 
-    /** Case, spaces and punctuation in the names do not matter. */
+    /** Matches the names to columns. Case, spaces and punctuation in the names do not matter. */
     public Header(List<String> names) {
         this.names = List.copyOf(names);
         List<String> plain = names.stream().map(Header::plain).toList();
@@ -60,7 +63,7 @@ public final class Header {
         }
     }
 
-    /** The column of this name; null if there is none. */
+    /** Returns the column of this name, or null if there is none. */
     public static @Nullable Column columnOf(String name) {
         return Arrays.stream(Column.values())
                 .filter(new Header(List.of(name))::has)
@@ -68,7 +71,7 @@ public final class Header {
                 .orElse(null);
     }
 
-    /** The lower-case letters and digits of a name or keyword. */
+    /** Returns the lower-case letters and digits of a name or keyword. */
     public static String plain(String name) {
         if (isPlain(name)) {
             return name;
@@ -92,7 +95,7 @@ public final class Header {
         return time.matches() ? time.group(1) : plain;
     }
 
-    /** The power of ten that converts the named unit to nanoseconds; -1 if it is no unit. */
+    /** Returns the power of ten that converts the named unit to nanoseconds, or -1 if it is no unit. */
     static int unitExponent(String unit) {
         return switch (plain(unit)) {
             case "ns", "nanos", "nanoseconds" -> 0;
@@ -103,7 +106,10 @@ public final class Header {
         };
     }
 
-    /** The same for the unit in the name of a time column. */
+    /**
+     * Returns the power of ten that converts the unit in the name of a time column to nanoseconds, or -1 if the name
+     * has no unit.
+     */
     int unitExponent(Column column) {
         Matcher time = TIME.matcher(plain(name(column)));
         return time.matches() && time.group(2) != null ? unitExponent(time.group(2)) : -1;
@@ -113,22 +119,24 @@ public final class Header {
         return position(column) >= 0;
     }
 
-    /** Whether it has the columns that every table needs. */
+    /** Returns whether the header has the columns that every table needs. */
     boolean isComplete() {
         return has(Column.F) && has(Column.START) && has(Column.END);
     }
 
-    /** Whether it is meant for operations, even if one of the usual columns is missing or misspelled. */
+    /**
+     * Returns whether the header is meant for operations, even if one of the usual columns is missing or misspelled.
+     */
     public boolean isOfOperations() {
         return isComplete() || USUAL.stream().filter(this::has).count() == USUAL.size() - 1;
     }
 
-    /** From 0; -1 if the column is absent. */
+    /** Returns the position of the column, from 0, or -1 if it is absent. */
     public int position(Column column) {
         return positions[column.ordinal()];
     }
 
-    /** The column's name in the file. */
+    /** Returns the column's name in the file. */
     public String name(Column column) {
         return has(column) ? names.get(position(column)) : column.label();
     }
@@ -137,17 +145,17 @@ public final class Header {
         return names;
     }
 
-    /** How many columns were recognized. */
+    /** Returns how many columns were recognized. */
     int known() {
         return (int) Arrays.stream(positions).filter(at -> at >= 0).count();
     }
 
-    /** The names that were not. */
+    /** Returns the names that were not recognized as columns. */
     public List<String> ignored() {
         return ignored;
     }
 
-    /** A recognized name that occurs twice, or null. */
+    /** Returns a recognized name that occurs twice, or null. */
     @Nullable
     String repeated() {
         return repeated;

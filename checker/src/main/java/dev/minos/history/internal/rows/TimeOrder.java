@@ -8,9 +8,9 @@ import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 
 /**
- * The real-time order of numbered events: the starts and ends of rows, or the events of one file or of joined ones. At equal
- * times invocations come first, which makes their operations concurrent. {@link EqualTimes} then adds each client's own order.
- * One thread.
+ * The real-time order of numbered events: the starts and ends of rows, or the events of one file or of joined ones. At
+ * equal times invocations come first, which makes their operations concurrent. {@link EqualTimes} then adds each
+ * client's own order. Instances are for one thread.
  */
 public final class TimeOrder {
     private final ExactTimes times;
@@ -44,13 +44,13 @@ public final class TimeOrder {
         return end;
     }
 
-    /** By position, the number of the event. */
+    /** Returns the number of the event at each position. */
     public int[] events() {
         return events;
     }
 
     /**
-     * Whether some client has events of two operations at one time, so that its own order may matter.
+     * Returns whether some client has events of two operations at one time, so that its own order may matter.
      *
      * @param operationOf gives an event a number that only the other event of its operation has
      */
@@ -70,7 +70,10 @@ public final class TimeOrder {
         return false;
     }
 
-    /** For each of so many positions, the rank of its time; {@link History#NEVER} after the events that have a time. */
+    /**
+     * Returns the rank of the time at each position. The positions after the events that have a time get
+     * {@link History#NEVER}.
+     */
     public int[] instants(int positions) {
         int[] instants = new int[positions];
         Arrays.fill(instants, events.length, positions, History.NEVER);

@@ -16,14 +16,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dictionary of a table, which gives each content an int code. One thread.
+ * The dictionary of a table, which gives each content an int code. Instances are for one thread.
  *
- * <p>A word is a content that all its cells share, so that its {@link Meanings meaning} is decided once. Words have the codes
- * from 0. Each field may add only so many, because its contents may never repeat. A negative code is a whole number, or the
- * number of an entry that belongs to one cell.
+ * <p>A word is a content that all its cells share, so that its {@link Meanings meaning} is decided once. Words have the
+ * codes from 0. Each field may add only so many, because its contents may never repeat. A negative code is a whole
+ * number, or the number of an entry that belongs to one cell.
  */
 public final class Cells {
-    /** The record does not have the field. */
+    /** The code of a field that the record does not have. */
     public static final int MISSING = 0;
 
     public static final int NULL = 1;
@@ -46,7 +46,7 @@ public final class Cells {
     /** The size of a page of spellings. As a length, it stands for a spelling that has an array of its own. */
     private static final int PAGE = (1 << 15) - 1;
 
-    /** Parses a form again; null for CSV. */
+    /** The scanner that parses a form again; null for CSV. */
     private final @Nullable FormScanner forms;
 
     private final ByteCursor.@Nullable Syntax syntax;
@@ -59,7 +59,10 @@ public final class Cells {
 
     private final Map<Object, Integer> unspelled = new HashMap<>();
 
-    /** A whole number, or the complement of a place: an index in {@link #held}, an offset, a length and a kind. */
+    /**
+     * The entries. Each is a whole number, or the complement of a place: an index in {@link #held}, an offset, a length
+     * and a kind.
+     */
     private long[][] entries = new long[1][];
 
     private int entryCount;
@@ -72,7 +75,10 @@ public final class Cells {
 
     long entryBytes;
 
-    /** Without a syntax, the cells are those of CSV: texts, among which digits are a number. */
+    /**
+     * Creates an empty dictionary. Without a syntax, the cells are those of CSV: texts, among which digits are a
+     * number.
+     */
     public Cells(ByteCursor.@Nullable Syntax syntax) {
         this.syntax = syntax;
         forms = syntax == null ? null : new FormScanner(syntax);
@@ -82,12 +88,12 @@ public final class Cells {
         return forms == null;
     }
 
-    /** Whether the field is missing or null. */
+    /** Returns whether the field is missing or null. */
     public static boolean isNull(int code) {
         return code == MISSING || code == NULL;
     }
 
-    /** The content of a code; a long for a whole number. */
+    /** Returns the content of a code. A whole number is returned as a long. */
     public @Nullable Object get(int code) {
         if (code >= FIRST_WORD) {
             return words[code];
@@ -99,7 +105,7 @@ public final class Cells {
         return code >= 0 ? null : unpack(~entry(code));
     }
 
-    /** The content if it is a whole number from 0; otherwise {@link #NOT_WHOLE}. */
+    /** Returns the content if it is a whole number from 0, and otherwise {@link #NOT_WHOLE}. */
     public long whole(int code) {
         if (code >= 0) {
             return code > NULL && code < FIRST_WORD ? code - NULL - 1 : NOT_WHOLE;
@@ -107,7 +113,7 @@ public final class Cells {
         return ~code < FIRST_ENTRY ? ~code : Math.max(NOT_WHOLE, entry(code));
     }
 
-    /** Codes from this one on are not given out yet. */
+    /** Returns the first code that no word has yet. */
     int wordCount() {
         return wordCount;
     }
@@ -116,7 +122,7 @@ public final class Cells {
         return whole < SMALL_NUMBERS ? (int) whole + NULL + 1 : whole < FIRST_ENTRY ? ~(int) whole : addEntry(whole);
     }
 
-    /** The code of a content that no scanner has read. */
+    /** Returns the code of a content that no scanner has read. */
     int of(@Nullable Object content, Field field) {
         if (content == null) {
             return NULL;
@@ -140,7 +146,7 @@ public final class Cells {
         return hold(content, 0, OBJECT);
     }
 
-    /** The code of a text or a form. If the scanner has parsed the form already, that is not done again. */
+    /** Returns the code of a text or a form. If the scanner has parsed the form already, that is not done again. */
     int of(int kind, byte[] bytes, int from, int to, @Nullable Object parsed, Field field) {
         long key = key(kind, bytes, from, to);
         int code = spelled.get(key);
@@ -158,7 +164,10 @@ public final class Cells {
         return code;
     }
 
-    /** A short spelling is its own key, which is positive. The key of a longer one is its hash, and negative. */
+    /**
+     * Returns the key of a spelling. A short spelling is its own key, which is positive. The key of a longer one is its
+     * hash, and negative.
+     */
     private static long key(int kind, byte[] bytes, int from, int to) {
         if (to - from > 7) {
             return Long.MIN_VALUE

@@ -4,7 +4,10 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One column of a table: for each record, the {@linkplain Cells code} of a field's content. One thread. */
+/**
+ * One column of a table: for each record, the {@linkplain Cells code} of a field's content. Instances are for one
+ * thread.
+ */
 public final class Field {
     static final int PAGE_BITS = 12;
     static final int PAGE = 1 << PAGE_BITS;
@@ -79,12 +82,12 @@ public final class Field {
         }
     }
 
-    /** The number must not be negative. */
+    /** Puts a whole number, which must not be negative. */
     public void putWhole(int record, long number) {
         set(record, cells.number(number));
     }
 
-    /** The bytes must be UTF-8. */
+    /** Puts a text, whose bytes must be UTF-8. */
     public void putText(int record, byte[] bytes, int from, int to) {
         set(record, cells.of(Cells.TEXT, bytes, from, to, null, this));
     }
@@ -107,7 +110,7 @@ public final class Field {
         set(record, Cells.MISSING);
     }
 
-    /** Whether one of the first records has the field. */
+    /** Returns whether one of the first records has the field. */
     public boolean occurs(int records) {
         int record = 0;
         while (record < records && record >>> PAGE_BITS < pages.length && !has(record)) {
@@ -116,7 +119,7 @@ public final class Field {
         return record < records && has(record);
     }
 
-    /** Whether all of the first records have the field. */
+    /** Returns whether all of the first records have the field. */
     public boolean isComplete(int records) {
         for (int from = 0; from < records; from += PAGE) {
             if (!has(from) || !isComplete(pages[from >>> PAGE_BITS], Math.min(PAGE, records - from))) {
@@ -134,7 +137,10 @@ public final class Field {
         return at == length;
     }
 
-    /** A copy takes memory only where it is changed. This field must not be changed while the copy is in use. */
+    /**
+     * Returns a copy that takes memory only where it is changed. This field must not be changed while the copy is in
+     * use.
+     */
     public Field copy() {
         Field copy = new Field(cells);
         copy.pages = pages.clone();

@@ -50,19 +50,19 @@ public final class Table {
         return size;
     }
 
-    /** The line on which a record starts. The lines of joined files are counted on from file to file. */
+    /** Returns the line on which a record starts. The lines of joined files are counted on from file to file. */
     public long line(int record) {
         return lines.code(record);
     }
 
-    /** The names that some record has. */
+    /** Returns the names that some record has. */
     public List<String> names() {
         List<String> names = new ArrayList<>(fields.keySet());
         names.removeIf(name -> !field(name).occurs(size));
         return names;
     }
 
-    /** The field of this name, which is empty if no record has it. */
+    /** Returns the field of this name, which is empty if no record has it. */
     public Field field(String name) {
         Field field = fields.get(name);
         if (field == null) {
@@ -80,7 +80,7 @@ public final class Table {
         fields.remove(name);
     }
 
-    /** The fields that a record has. */
+    /** Returns the fields that a record has. */
     public Map<String, @Nullable Object> record(int record) {
         Map<String, @Nullable Object> contents = new LinkedHashMap<>();
         synchronized (cells) {
@@ -120,17 +120,20 @@ public final class Table {
         size = records;
     }
 
-    /** The records that follow are of another file, whose lines are counted on from this one. */
+    /** Starts the records of another file, whose lines are counted on from {@code line}. */
     public void continueAfter(long line) {
         linesBefore = line;
     }
 
-    /** The action runs whenever some thousand records or a megabyte have been added. It may {@linkplain #takeRecords take} them. */
+    /**
+     * Sets the action that runs whenever some thousand records or a megabyte have been added. It may
+     * {@linkplain #takeRecords take} them.
+     */
     public void afterEachBatch(Runnable action) {
         afterBatch = action;
     }
 
-    /** About how much memory the contents take. */
+    /** Returns about how much memory the contents take. */
     public long bytes() {
         return cells.wordBytes + cells.entryBytes;
     }
@@ -152,7 +155,7 @@ public final class Table {
         return batch;
     }
 
-    /** A table of the first records that may be changed, and takes memory only where it is. */
+    /** Returns a copy of the first records that may be changed, and takes memory only where it is changed. */
     public Table copy(int records) {
         Table copy = new Table(cells, lines);
         fields.forEach((name, field) -> copy.put(name, field.copy()));
@@ -160,7 +163,10 @@ public final class Table {
         return copy;
     }
 
-    /** A copy in which the named maps and lists that {@code opens} accepts are replaced by fields such as {@code in.key}. */
+    /**
+     * Returns a copy in which the named maps and lists that {@code opens} accepts are replaced by fields such as
+     * {@code in.key}.
+     */
     public Table flattened(Collection<String> names, BiPredicate<String, Object> opens) {
         Table flat = copy(size);
         synchronized (cells) {

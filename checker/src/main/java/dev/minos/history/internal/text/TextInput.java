@@ -19,19 +19,22 @@ import org.apache.commons.io.input.UnixLineEndingInputStream;
 
 /** Opens a file as UTF-8 without a byte order mark, with lines that end in LF or CRLF. */
 public final class TextInput {
-    /** The first operation of a log may come late. */
+    /** The size of a sample, which is large because the first operation of a log may come late. */
     private static final int SAMPLE_BYTES = 1 << 20;
 
     private static final int GZIP_BUFFER_BYTES = 1 << 16;
 
     private TextInput() {}
 
-    /** Undoes gzip, the encoding that a byte order mark names, and CR line ends. */
+    /** Opens a file and undoes gzip, the encoding that a byte order mark names, and CR line ends. */
     public static BufferedInputStream open(Path file) throws IOException {
         return open(file, bytes -> {});
     }
 
-    /** The same; {@code bytesRead} receives the number of bytes taken from the file so far, after each block. */
+    /**
+     * Opens a file like {@link #open(Path)}. {@code bytesRead} receives the number of bytes taken from the file so far,
+     * after each block.
+     */
     public static BufferedInputStream open(Path file, LongConsumer bytesRead) throws IOException {
         InputStream raw = counted(Files.newInputStream(file), bytesRead);
         try {
@@ -48,7 +51,7 @@ public final class TextInput {
         }
     }
 
-    /** The start of the text, which stays unread. */
+    /** Returns the start of the text, which stays unread. */
     public static String sample(BufferedInputStream in) throws IOException {
         return new String(start(in), StandardCharsets.UTF_8);
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One key that is measured: its normal form, its versions, and the way back to what people know of an operation. */
 public final class Key {
-    /** No value, no operation. */
+    /** The number that stands for no value or no operation. */
     public static final int NONE = -1;
 
     public final History history;
@@ -22,7 +22,10 @@ public final class Key {
     public final Versions versions;
     private final byte @Nullable [] reads;
 
-    /** {@code reads} tells by function number which are reads; without it every observation without effect is one. */
+    /**
+     * Creates a key. {@code reads} tells by function number which functions are reads; without it, every observation
+     * without effect is a read.
+     */
     public Key(History history, KeyHistory h, byte @Nullable [] reads) {
         this.history = history;
         this.h = h;
@@ -30,7 +33,7 @@ public final class Key {
         this.versions = new Versions(h);
     }
 
-    /** By function number, 1 for reads. */
+    /** Returns an array by function number that has 1 for reads. */
     public static byte[] reads(History history) {
         byte[] out = new byte[history.functions().size()];
         for (int f = 0; f < out.length; f++) {
@@ -39,7 +42,7 @@ public final class Key {
         return out;
     }
 
-    /** The same key as if every compare-and-set that sets a value were a write of it. */
+    /** Returns a copy in which every compare-and-set that sets a value is a write of that value. */
     public Key withCasAsWrites() {
         byte[] guards = new byte[h.size];
         for (int op = 0; op < h.size; op++) {
@@ -52,17 +55,17 @@ public final class Key {
         return reads == null ? h.readOnly(op) && seen(h, op) != NONE : reads[history.function(h.source[op])] == 1;
     }
 
-    /** The value that must be the state for {@code op} to take effect, {@link #NONE} if it does not say. */
+    /** Returns the value that must be the state for {@code op} to take effect, or {@link #NONE} if it requires none. */
     public static int seen(KeyHistory h, int op) {
         return h.guard[op] == EQUALS ? h.guarded[op] : NONE;
     }
 
-    /** The value that {@code op} certainly saw: it happened, and that was the state. */
+    /** Returns the value that {@code op} certainly saw: it happened, and that was the state. */
     public int saw(int op) {
         return h.completed[op] == NEVER ? NONE : seen(h, op);
     }
 
-    /** The {@code index} by which people know the operation. */
+    /** Returns the {@code index} by which people know the operation. */
     public int index(int op) {
         return history.index(h.source[op]);
     }
@@ -86,13 +89,13 @@ public final class Key {
         return h.size == 0 ? null : name(h.source[0]);
     }
 
-    /** The key of an operation of the history. */
+    /** Returns the key of an operation of the history. */
     public @Nullable Object name(int operation) {
         int key = history.key(operation);
         return key == History.NONE ? null : history.keys().get(key);
     }
 
-    /** "the read of "a" by process 3 (index 17)". */
+    /** Returns a phrase such as {@code the read of "a" by process 3 (index 17)}. */
     public String words(int op) {
         Operation operation = history.operation(h.source[op]);
         String what = switch (operation.f()) {

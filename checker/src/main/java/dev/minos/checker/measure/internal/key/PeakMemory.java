@@ -2,9 +2,9 @@ package dev.minos.checker.measure.internal.key;
 
 import dev.minos.checker.internal.budget.SearchBudget;
 
-/** Charges a budget for the most entries that a search holds at one time. One thread. */
+/** Charges a budget for the most entries that a search holds at one time. Instances are for one thread. */
 public final class PeakMemory {
-    /** Reserved at a time, because every reservation reads the clock. */
+    /** The least amount that is reserved at a time, because every reservation reads the clock. */
     private static final long CHUNK_BYTES = 16 * 1024;
 
     private final SearchBudget budget;
@@ -17,15 +17,15 @@ public final class PeakMemory {
     }
 
     /**
-     * The same deadline and memory for one search of several. A budget never takes memory back, so searches that shared
-     * one would be charged for the tables of those that have ended.
+     * Returns a budget with the given deadline and memory for one search of several. A budget never takes memory back,
+     * so searches that shared one would be charged for the tables of those that have ended.
      */
     public static SearchBudget forOneSearch(SearchBudget budget) {
         return budget.withSteps(Long.MAX_VALUE);
     }
 
     /**
-     * Called before the search grows to so many entries.
+     * Reserves memory before the search grows to so many entries.
      *
      * @throws SearchBudget.Exceeded when they do not fit, or time is over
      */

@@ -1,4 +1,4 @@
-/** One key as the measures see it: its operations, times and versions. Not API. */
+/** One key as the measures see it: its operations, times and versions. The package is not API. */
 @NullMarked
 package dev.minos.checker.measure.internal.key;
 

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
-/** Finds the losses of one key; see {@link Losses} for what they are. O(n log n). */
+/** Finds the losses of one key; see {@link Losses} for what they are. The check takes O(n log n) time. */
 final class LossCheck {
     private final Key key;
     private final KeyHistory h;
@@ -27,11 +27,14 @@ final class LossCheck {
 
     private final int[] age;
     private int count;
-    /** Of the observations from this one on, the one of the oldest value. */
+    /** For each position in {@link #observers}, the observation from there on that saw the oldest value. */
     private final int[] oldest;
-    /** The same of those that changed the value, if there are any. */
+    /**
+     * For each position in {@link #observers}, the observation from there on that saw the oldest value among those that
+     * also changed the value, if there are any.
+     */
     private final int[] oldestUpdate;
-    /** When the newest value that was ever observed was proved. */
+    /** The moment at which the newest value that was ever observed was proved. */
     private int newest = Versions.NONE;
 
     private LossCheck(Key key) {
@@ -63,7 +66,7 @@ final class LossCheck {
         return from;
     }
 
-    /** What was lost of the part {@code part} of {@code partition}, which {@code key} is the normal form of. */
+    /** Returns what was lost of the part {@code part} of {@code partition}, which {@code key} is the normal form of. */
     static Losses find(Key key, Partition partition, int part) {
         LossCheck check = new LossCheck(key);
         return Measures.sum(Measures.sum(check.lost(), check.resurrected()), check.failedButSeen(partition, part));
@@ -97,8 +100,8 @@ final class LossCheck {
     }
 
     /**
-     * An observation begun after {@code op} was complete, of a value proved before {@code op} began. A read that only lags
-     * is no witness: it counts only if nothing newer was ever observed.
+     * Returns an observation begun after {@code op} was complete, of a value proved before {@code op} began. A read
+     * that only lags is no witness: it counts only if nothing newer was ever observed.
      */
     private int olderSeenAfter(int op) {
         int low = ByTime.firstAfter(observers, 0, count, h.invoked, h.completed[op]);
@@ -171,7 +174,7 @@ final class LossCheck {
                         + ") is recorded as failed");
     }
 
-    /** The history's number of the value that {@code op} saw. */
+    /** Returns the history's number of the value that {@code op} saw. */
     private int observed(int op) {
         int source = h.source[op];
         History history = key.history;
@@ -181,7 +184,7 @@ final class LossCheck {
         return history.actual(source) != History.NONE ? history.actual(source) : history.expected(source);
     }
 
-    /** By the history's number of the value, the first write (or cas) of it that failed. */
+    /** Returns the first failed write or cas of each value, by the history's number of the value. */
     private Map<Integer, Integer> failedWrites(Partition partition, int part) {
         Map<Integer, Integer> out = new HashMap<>();
         for (int j = 0; j < partition.operations(part); j++) {

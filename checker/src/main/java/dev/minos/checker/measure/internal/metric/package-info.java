@@ -1,4 +1,4 @@
-/** Computes each consistency measure. Start at {@link ModeMeasurement}. Not API. */
+/** Computes each consistency measure. Start at {@link ModeMeasurement}. The package is not API. */
 @NullMarked
 package dev.minos.checker.measure.internal.metric;
 

@@ -1,4 +1,4 @@
-/** The dependency graph of transactions and its cycles. Start with {@code DependencyGraph}. Not API. */
+/** The dependency graph of transactions and its cycles. Start with {@code DependencyGraph}. The package is not API. */
 @NullMarked
 package dev.minos.checker.txn.internal.graph;
 
