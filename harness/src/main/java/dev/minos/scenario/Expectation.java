@@ -13,12 +13,15 @@ public enum Expectation {
     /** Checked and reported, but never a reason to fail. */
     ANY;
 
-    /** Whether a violation fails the run. */
+    /** Returns whether a violation fails the run. */
     public boolean isStrict() {
         return this == LINEARIZABLE || this == KEPT;
     }
 
-    /** As it is written in files: {@code linearizable}, {@code kept}, {@code violation}, {@code any}. */
+    /**
+     * Returns the word for this expectation in files: {@code linearizable}, {@code kept}, {@code violation} or
+     * {@code any}.
+     */
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -29,7 +29,7 @@ public record OnlineResult(
     public record Stop(String mode, long nanos) {}
 
     /**
-     * As the verdict of a run that has no other; what was not decided is unknown.
+     * Returns these results as the verdict of a run that has no other. What was not decided is unknown.
      *
      * @param vacuity why the run did not test a mode, or null; such a mode cannot pass
      */

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which lines of a node's log indicate a crash, and which of those are harmless. Immutable.
+ * Which lines of a node's log indicate a crash, and which of those are harmless. Instances are immutable.
  *
  * @param crashes what such a line contains
  * @param allowed the exceptions, each with its reason
@@ -40,7 +40,7 @@ public record LogRules(List<Pattern> crashes, List<Allowed> allowed, List<Patter
         snapshots = List.copyOf(snapshots);
     }
 
-    /** Rules that recognise no snapshot. */
+    /** Creates rules that recognise no snapshot. */
     public LogRules(List<Pattern> crashes, List<Allowed> allowed) {
         this(crashes, allowed, List.of());
     }
@@ -50,7 +50,7 @@ public record LogRules(List<Pattern> crashes, List<Allowed> allowed, List<Patter
         return new LogRules(crashes, allowed, patterns);
     }
 
-    /** The rules for an unknown program. */
+    /** Returns the rules for an unknown program. */
     public static LogRules general() {
 
         return new LogRules(TraceFormat.crashLines(), List.of());
@@ -65,13 +65,13 @@ public record LogRules(List<Pattern> crashes, List<Allowed> allowed, List<Patter
         return new LogRules(patterns, exceptions, snapshots);
     }
 
-    /** Whether the line indicates a crash, given the verbs of the faults injected anywhere and at that node. */
+    /** Returns whether the line indicates a crash, given the verbs of the faults injected anywhere and at that node. */
     public boolean isCrash(String line, Set<String> anywhere, Set<String> here) {
         return crashes.stream().anyMatch(pattern -> pattern.matcher(line).find())
                 && excuse(line, anywhere, here) == null;
     }
 
-    /** Why a line that looks like a crash is harmless; null when no exception applies. */
+    /** Returns why a line that looks like a crash is harmless, or null when no exception applies. */
     @Nullable
     String excuse(String line, Set<String> anywhere, Set<String> here) {
         return allowed.stream()

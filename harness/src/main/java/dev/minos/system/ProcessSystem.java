@@ -52,7 +52,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
     private final Wiring wiring;
     private final Means means;
 
-    /** Nodes with the {@linkplain Port#STANDARD standard ports}. */
+    /** Creates a cluster whose nodes have the {@linkplain Port#STANDARD standard ports}. */
     protected ProcessSystem(List<String> nodes, Path directory, long seed, Rig rig) throws IOException {
         this(nodes, Port.STANDARD, directory, seed, rig);
     }
@@ -97,7 +97,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
         processes.put(node, made);
     }
 
-    /** A process with a node's directory, log, network and clock, not started yet. */
+    /** Returns a process with a node's directory, log, network and clock, not started yet. */
     protected final NodeProcess newProcess(
             String node, List<String> command, Map<String, String> environment, Consumer<NodeProcess.Exit> onExit) {
         Map<String, String> whole = new HashMap<>(environment);
@@ -111,12 +111,18 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
         return process;
     }
 
-    /** Writes a file of a node's configuration, so that its secrets stay out of the run's directory. Not API. */
+    /**
+     * Writes a file of a node's configuration, so that its secrets stay out of the run's directory. This method is not
+     * API.
+     */
     protected final void writeConfiguration(Path file, String text) throws IOException {
         wiring.hosts().writeConfiguration(file, text, Secrets.of(this));
     }
 
-    /** A subclass's own kind of process has no record, so the state of its node excuses it. */
+    /**
+     * Handles the exit of a process. A subclass's own kind of process has no record, so the state of its node excuses
+     * it.
+     */
     private void ended(NodeProcess.Exit exit) {
         Disk disk = disk(exit.node());
         if (exit.asked()) {
@@ -135,8 +141,8 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
     }
 
     /**
-     * Whether the node was started as a new member and has not served yet. Its exit is then no crash, since some stores
-     * exit if they cannot reach the cluster, and it is started again.
+     * Returns whether the node was started as a new member and has not served yet. Its exit is then no crash, since
+     * some stores exit if they cannot reach the cluster, and it is started again.
      */
     protected boolean isJoining(String node) {
         return false;
@@ -153,7 +159,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
         return words;
     }
 
-    /** Where a node's log and data are. */
+    /** Returns where a node's log and data are. */
     protected final Path home(String node) {
         return wiring.hosts().home(node);
     }
@@ -169,7 +175,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
         return wiring;
     }
 
-    /** Where clients reach a node: its first client port. */
+    /** Returns where clients reach a node: its first client port. */
     public final InetSocketAddress httpOf(String node) {
         return wiring.httpOf(node);
     }
@@ -209,7 +215,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
                 : new IOException(message + logged, failure);
     }
 
-    /** Called once, when the cluster serves for the first time. */
+    /** Is called once, when the cluster serves for the first time. */
     protected void whenReady() throws IOException {}
 
     /** Starts every node's process; a system whose nodes need each other overrides this. */
@@ -242,10 +248,13 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
         }
     }
 
-    /** Called repeatedly during start-up; throws if waiting any longer is pointless. */
+    /** Is called repeatedly during start-up, and throws if waiting any longer is pointless. */
     protected void whileNotReady() throws IOException {}
 
-    /** Details for the message of a start-up that timed out, on lines of their own; empty if there are none. */
+    /**
+     * Returns details for the message of a start-up that timed out, on lines of their own. The result is empty if there
+     * are none.
+     */
     protected String whyNotReady() {
         return "";
     }
@@ -255,12 +264,12 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
         return lifecycle.isReady(members(), tellsLeader() ? Readiness.AGREED_LEADER : Readiness.ANY_LEADER);
     }
 
-    /** Whether nodes report the leader; if none ever does, a cluster is ready when its nodes are. */
+    /** Returns whether nodes report the leader; if none ever does, a cluster is ready when its nodes are. */
     protected boolean tellsLeader() {
         return true;
     }
 
-    /** The status of every node, as text. */
+    /** Returns the status of every node, as text. */
     @Override
     public String states() {
         return lifecycle.states(nodes, node -> node);
@@ -290,7 +299,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
         return this;
     }
 
-    /** The leader of the highest term, queried now. */
+    /** Returns the leader of the highest term, queried now. */
     @Override
     public @Nullable String leader() {
         return lifecycle.leader(nodes);
@@ -354,7 +363,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
                 Network links = wiring.network();
                 means) {
             if (ground.loss() != null) {
-                // Its guard has ended what ran there; nobody else could.
+                // The guard of the lost host has ended what ran there; nobody else could.
                 return;
             }
             ground.fetchLogs(directory, Secrets.of(this));

@@ -29,12 +29,12 @@ public record Rig(
         }
     }
 
-    /** Ordinary disks, real clocks, no packet capture, and the network of this testbed. */
+    /** Returns an environment with ordinary disks, real clocks, no packet capture, and the network of this testbed. */
     public static Rig plain() {
         return new Rig(Set.of(), NamespaceTestbed.inside() ? Wiring.Kind.NAMESPACE : Wiring.Kind.PROXY, null, null);
     }
 
-    /** The environment for faults with these needs. Proxies work everywhere, inside namespaces, too. */
+    /** Returns the environment for faults with these needs. Proxies work everywhere, inside namespaces, too. */
     public static Rig of(Set<Need> needs) {
         boolean packets =
                 NamespaceTestbed.inside() && Means.wantsNamespaces(needs) && Carrier.packetsObstacle() == null;
@@ -46,7 +46,7 @@ public record Rig(
         return new Rig(needs, Wiring.Kind.NAMESPACE, file, null);
     }
 
-    /** Hosts with their own network, and whatever these needs require. */
+    /** Returns an environment of hosts with their own network, and whatever these needs require. */
     public static Rig on(HostsFile hosts, Set<Need> needs) {
         return new Rig(needs, Wiring.Kind.HOSTS, null, hosts);
     }

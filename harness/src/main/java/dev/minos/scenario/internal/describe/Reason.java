@@ -8,7 +8,7 @@ import java.nio.file.NoSuchFileException;
 public final class Reason {
     private Reason() {}
 
-    /** The exception's message. Some file exceptions give only the file's name. */
+    /** Returns the exception's message. Some file exceptions give only the file's name. */
     public static String of(Throwable exception) {
         if (exception instanceof FileSystemException trouble && trouble.getReason() == null) {
             return trouble.getFile() + what(trouble);

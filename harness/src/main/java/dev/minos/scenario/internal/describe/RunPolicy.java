@@ -17,85 +17,107 @@ public record RunPolicy(boolean generated, boolean drawn, boolean endless, boole
         return new RunPolicy(scenario.generated(), drawn, scenario.timing().endless(), scenario.rounds() > 1);
     }
 
-    /** For the differences that follow from the scenario alone. */
+    /** Returns the policy that follows from the scenario alone. */
     public static RunPolicy of(Scenario scenario) {
         return of(scenario, false);
     }
 
-    /** Whether a fault that the cluster cannot take refuses the run. Otherwise it is skipped. */
+    /** Returns whether a fault that the cluster cannot take refuses the run. Otherwise it is skipped. */
     public boolean refusesUnfitFaults() {
         return !drawn;
     }
 
-    /** Whether one fault that takes effect is enough, although others found no target or met nothing. */
+    /** Returns whether one fault that takes effect is enough, although others found no target or met nothing. */
     public boolean toleratesSkippedFaults() {
         return drawn || endless;
     }
 
-    /** Whether the same holds if the effect of others could not be shown. The search counts none of those as tested. */
+    /**
+     * Returns whether one fault that takes effect is enough, although the effect of others could not be shown. The
+     * search counts none of those as tested.
+     */
     public boolean toleratesUnverifiedFaults() {
         return drawn && generated;
     }
 
-    /** Whether the overlaps and the order of the steps must happen as planned. Only an author means something by them. */
+    /**
+     * Returns whether the overlaps and the order of the steps must happen as planned. Only an author means something by
+     * them.
+     */
     public boolean holdsToPlan() {
         return !generated && !toleratesSkippedFaults();
     }
 
-    /** Whether the run can pass although a person has healed a fault. An endless run has always further ones. */
+    /**
+     * Returns whether the run can pass although a person has healed a fault. An endless run always has further faults.
+     */
     public boolean toleratesHealingByHand() {
         return endless;
     }
 
-    /** Whether a fault may end before a request is sent or a failover is over. */
+    /** Returns whether a fault may end before a request is sent or a failover is over. */
     public boolean allowsBriefFaults() {
         return generated;
     }
 
-    /** Whether {@code recover-within} also promises service beside a slow node. Few stores do, so an author must ask for it. */
+    /**
+     * Returns whether {@code recover-within} also promises service beside a slow node. Few stores do, so an author must
+     * ask for it.
+     */
     public boolean maySetDeadlineForSlowNodes() {
         return !generated;
     }
 
-    /** Whether a signal is the run's normal end, so that what it cuts short is no failure. */
+    /** Returns whether a signal is the run's normal end, so that what it cuts short is no failure. */
     public boolean endsBySignal() {
         return endless;
     }
 
-    /** Whether the faults end at a crash. The triggers of an episode or of later rounds would otherwise wait in vain. */
+    /**
+     * Returns whether the faults end at a crash. The triggers of an episode or of later rounds would otherwise wait in
+     * vain.
+     */
     public boolean endsAtCrash() {
         return generated || repeated;
     }
 
-    /** Whether the final checks stop waiting once the run has failed for certain. */
+    /** Returns whether the final checks stop waiting once the run has failed for certain. */
     public boolean endsAtProvenFailure() {
         return generated;
     }
 
-    /** Whether the warm-up waits for writes. An episode can otherwise be over before its clients have started. */
+    /**
+     * Returns whether the warm-up waits for writes. An episode can otherwise be over before its clients have started.
+     */
     public boolean waitsForFirstWrites() {
         return generated;
     }
 
     /**
-     * Whether clients back off during outages, reread write-once keys between faults, and get further sessions for the final
-     * reads. Other runs keep to the traffic of their scenario, on which their availability figures rest.
+     * Returns whether clients back off during outages, reread write-once keys between faults, and get further sessions
+     * for the final reads. Other runs keep to the traffic of their scenario, on which their availability figures rest.
      */
     public boolean adaptsTraffic() {
         return generated;
     }
 
-    /** Whether write-once keys are added even for a system whose scenarios have exact workloads. */
+    /** Returns whether write-once keys are added even for a system whose scenarios have exact workloads. */
     public boolean alwaysSeeksLostWrites() {
         return drawn || generated;
     }
 
-    /** Whether the store must first show that it takes the scenario's values. A search has found its limits already. */
+    /**
+     * Returns whether the store must first show that it takes the scenario's values. A search has found its limits
+     * already.
+     */
     public boolean triesValueSize() {
         return !generated;
     }
 
-    /** Whether weaker guarantees are measured. With an episode's many indeterminate writes, that can take longer than it did. */
+    /**
+     * Returns whether weaker guarantees are measured. With an episode's many indeterminate writes, that can take longer
+     * than the episode did.
+     */
     public boolean measuresModes() {
         return !generated;
     }

@@ -11,7 +11,7 @@ public final class Thrown {
 
     private Thrown() {}
 
-    /** The exception and the line of the workload that caused it. */
+    /** Returns the exception and the line of the workload that caused it. */
     public static String text(Throwable thrown) {
         List<StackTraceElement> frames = Arrays.stream(thrown.getStackTrace())
                 .filter(frame -> !frame.getClassName().matches("(java|jdk|sun)\\..*"))

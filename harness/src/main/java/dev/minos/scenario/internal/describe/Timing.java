@@ -40,12 +40,12 @@ public record Timing(
         }
     }
 
-    /** A time to recover counts as stated if it is not the default. */
+    /** Creates a timing. A time to recover counts as stated if it is not the default. */
     public Timing(Duration warmUp, Duration time, Duration quiet, Duration recoverWithin, boolean endless) {
         this(warmUp, time, quiet, recoverWithin, endless, !recoverWithin.equals(RECOVER_WITHIN), false);
     }
 
-    /** The timing of a finite run, with the default time to recover. */
+    /** Creates the timing of a finite run, with the default time to recover. */
     public Timing(Duration warmUp, Duration time, Duration quiet) {
         this(warmUp, time, quiet, RECOVER_WITHIN, false);
     }
@@ -59,7 +59,8 @@ public record Timing(
     }
 
     /**
-     * How long every node has at the end to serve again and to catch up; never less than a majority has during the run.
+     * Returns how long every node has at the end to serve again and to catch up, which is never less than a majority
+     * has during the run.
      */
     public Duration settleWithin() {
         return recoverWithin.compareTo(SETTLE_WITHIN) > 0 ? recoverWithin : SETTLE_WITHIN;

@@ -32,7 +32,7 @@ public record TrafficKinds(Set<String> all, Set<String> nodeLocal) {
         return new TrafficKinds(all, nodeLocal);
     }
 
-    /** Whether an invocation changes data. Stalls, outages and the conditions of a scenario all count these. */
+    /** Returns whether an invocation changes data. Stalls, outages and the conditions of a scenario all count these. */
     public static boolean isWrite(WorkloadKind kind, String f, @Nullable String mode, @Nullable Object argument) {
         return !isReadOnlyTransaction(f, argument) && (mode == null ? !f.equals(Operation.READ) : kind.writes(f));
     }
@@ -51,15 +51,16 @@ public record TrafficKinds(Set<String> all, Set<String> nodeLocal) {
         return Objects.requireNonNullElse(operation.mode(), Workload.WRITE);
     }
 
-    /** The kind of an operation of a history; null for a read that names no mode. */
+    /** Returns the kind of an operation of a history, or null for a read that names no mode. */
     public static @Nullable String of(History history, int operation) {
         String mode = history.mode(operation);
         return mode == null && !history.f(operation).equals(Operation.READ) ? Workload.WRITE : mode;
     }
 
     /**
-     * The kinds that a cluster with a healthy majority must serve: writes, and the strongest mode if anything is expected
-     * of it. Only groups with a client at every node count, because a single client may be at a node that is cut off.
+     * Returns the kinds that a cluster with a healthy majority must serve: writes, and the strongest mode if anything
+     * is expected of it. Only groups with a client at every node count, because a single client may be at a node that
+     * is cut off.
      */
     public static Set<String> owed(Scenario scenario) {
         return served(scenario, scenario.nodes());

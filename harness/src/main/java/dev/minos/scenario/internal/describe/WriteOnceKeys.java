@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 
 /**
  * Sends a share of one client's writes to keys that are never written again. A workload overwrites its own keys within
- * seconds, so without these the final reads could not tell a failover that lost data from replication lag. Belongs to
- * one thread.
+ * seconds, so without these the final reads could not tell a failover that lost data from replication lag. An instance
+ * belongs to one thread.
  */
 public final class WriteOnceKeys {
     /** The interval of a client that keeps to the workload's keys. */
@@ -22,25 +22,28 @@ public final class WriteOnceKeys {
     private final int interval;
     private long writes;
 
-    /** Clients take different turns, also those at one node, so that no stretch of writes is without such a key. */
+    /**
+     * Creates the keys of one client. Clients take different turns, also those at one node, so that no stretch of
+     * writes is without such a key.
+     */
     public WriteOnceKeys(int interval, int client, int nodes) {
         this.writes = nodes % USUAL_INTERVAL == 0 ? client + client / nodes : client;
         this.interval = interval;
     }
 
-    /** The request, or the same write to a key named after its value, which is unique in the run. */
+    /** Returns the request, or its write diverted to a key named after its value, which is unique in the run. */
     public Request divert(Request request) {
         return interval != NEVER && request instanceof Request.Write write && ++writes % interval == 0
                 ? new Request.Write(keyOf(write.value()), write.value())
                 : request;
     }
 
-    /** The key for a value that is unique in the run. */
+    /** Returns the key for a value that is unique in the run. */
     public static String keyOf(String value) {
         return PREFIX + value;
     }
 
-    /** The keys of this kind whose write was acknowledged, oldest first. */
+    /** Returns the write-once keys whose write was acknowledged, oldest first. */
     public static List<String> acknowledged(History history) {
         return IntStream.range(0, history.size())
                 .filter(i -> history.outcome(i) == Outcome.OK && history.mode(i) == null)

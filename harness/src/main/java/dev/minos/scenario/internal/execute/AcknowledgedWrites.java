@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Counts the writes that were both invoked and acknowledged since the last reset. A write that was already in flight
- * does not show that the cluster works under a new fault. Safe for use by many threads.
+ * does not show that the cluster works under a new fault. The class is thread-safe.
  */
 final class AcknowledgedWrites implements Consumer<RecordedEvent> {
     /** The processes whose open operation is a write that was invoked since the reset. */
@@ -53,7 +53,10 @@ final class AcknowledgedWrites implements Consumer<RecordedEvent> {
         }
     }
 
-    /** A count from now on that no reset affects. It is a lower bound: it assumes that the writes in flight succeed. */
+    /**
+     * Returns a count from now on that no reset affects. It is a lower bound: it assumes that the writes in flight
+     * succeed.
+     */
     synchronized LongSupplier fromNow() {
         long before = total + inFlight.size();
         return () -> Math.max(0, total() - before);

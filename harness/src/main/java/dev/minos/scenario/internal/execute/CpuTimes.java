@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 
-/** The kernel's time counters, summed over the processors that this process may use. In clock ticks since boot. */
+/** The kernel's time counters, summed over the processors that this process may use, in clock ticks since boot. */
 record CpuTimes(long idle, long total) {
     private static final String ALLOWED = "Cpus_allowed_list:";
     /** The columns of /proc/stat: user, nice, system, idle, iowait, irq, softirq, steal. Guest time is part of user. */
@@ -16,7 +16,7 @@ record CpuTimes(long idle, long total) {
     private static final int IDLE = 4;
     private static final int IOWAIT = 5;
 
-    /** All zero where the kernel does not provide them. */
+    /** Returns the present counters, which are all zero where the kernel does not provide them. */
     static CpuTimes now() {
         try {
             return parse(
@@ -45,7 +45,7 @@ record CpuTimes(long idle, long total) {
         return new CpuTimes(idle, total);
     }
 
-    /** From a list such as {@code 0-3,8}. */
+    /** Returns the processors that this process may use, from a list such as {@code 0-3,8}. */
     private static BitSet allowed(List<String> status) {
         BitSet allowed = new BitSet();
         for (String line : status) {
@@ -59,7 +59,7 @@ record CpuTimes(long idle, long total) {
         return allowed;
     }
 
-    /** From 0 to 1; NaN if the counters did not advance. */
+    /** Returns the utilization since an earlier reading, from 0 to 1, or NaN if the counters did not advance. */
     double utilizationSince(CpuTimes earlier) {
         long elapsed = total - earlier.total;
         // The kernel's iowait counter can run backwards.

@@ -27,12 +27,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out, once for a system, whether disk faults reach its data. They act only on the data directories, so a store with its
- * log elsewhere would survive every power failure, even if it never synced that log. Safe for use by many threads.
+ * Finds out, once for a system, whether disk faults reach its data. They act only on the data directories, so a store
+ * with its log elsewhere would survive every power failure, even if it never synced that log. The class is thread-safe.
  *
- * <p>A cluster of its own takes some writes, and is killed. Every data directory is emptied, and gets back only what it held
- * before the writes, because a store without its identity may discard a log that it would otherwise read. No key may survive
- * the restart. A store that cannot restart with all nodes down starts again on empty directories.
+ * <p>A cluster of its own takes some writes, and is killed. Every data directory is emptied, and gets back only what it
+ * held before the writes, because a store without its identity may discard a log that it would otherwise read. No key
+ * may survive the restart. A store that cannot restart with all nodes down starts again on empty directories.
  *
  * <p>That cannot show a store whose data directory holds only the index to a log elsewhere. So the cluster takes writes
  * again. What the nodes wrote to files outside meanwhile is taken back, and the keys must survive the restart. A
@@ -167,7 +167,10 @@ public final class DiskExperiment {
             }
         }
 
-        /** Whether the cluster serves again in time. A node may give up while its peers are down, and is then restarted. */
+        /**
+         * Returns whether the cluster serves again in time. A node may give up while its peers are down, and is then
+         * restarted.
+         */
         private boolean restarts(SystemUnderTest system) throws IOException {
             long deadline = System.nanoTime() + patience.toNanos();
             for (int glance = 0; System.nanoTime() - deadline < 0; glance++) {
@@ -191,7 +194,9 @@ public final class DiskExperiment {
             }
         }
 
-        /** Says which files outside the store needs for its values; null if it needs none. */
+        /**
+         * Returns which files outside its data directories the store needs for its values, or null if it needs none.
+         */
         private @Nullable String dependence(SystemUnderTest system) throws IOException {
             Path copies = directory.path().resolve("outside");
             List<StandIn> standIns = new ArrayList<>();
@@ -236,7 +241,10 @@ public final class DiskExperiment {
             return after;
         }
 
-        /** Some stores lose writes whenever all nodes are killed, so a loss is compared with that of a plain restart. */
+        /**
+         * Returns whether the cluster has lost more writes than a plain restart loses. Some stores lose writes whenever
+         * all nodes are killed, so a loss is compared with that of a plain restart.
+         */
         private boolean losesMoreThanUsual(SystemUnderTest system) throws IOException {
             int kept = intact(system);
             if (kept == MarkedKeys.KEYS) {

@@ -30,7 +30,7 @@ public record DiskLimits(Map<String, String> refused) {
         return new DiskLimits(refused);
     }
 
-    /** A sentence for each disk that refused such a call. */
+    /** Returns a sentence for each disk that refused such a call. */
     public List<String> met() {
         return refused.entrySet().stream()
                 .filter(node -> !node.getValue().isEmpty())
@@ -39,7 +39,7 @@ public record DiskLimits(Map<String, String> refused) {
                 .toList();
     }
 
-    /** Sentences to follow the text of a failure; may be empty. */
+    /** Returns sentences to follow the text of a failure. The result may be empty. */
     public String remark(String failure) {
         String named = String.join(" ", met());
         // The kernel refuses some calls without asking the disk, so only the node's own message tells of them.
@@ -50,7 +50,7 @@ public record DiskLimits(Map<String, String> refused) {
                 : named;
     }
 
-    /** The failure of a start, with the remark if there is one. */
+    /** Returns the failure of a start, with the remark if there is one. */
     public IOException explain(IOException failure) {
         String remark = remark(String.valueOf(failure.getMessage()));
         if (remark.isEmpty()) {

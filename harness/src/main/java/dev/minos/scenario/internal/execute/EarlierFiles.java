@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps files as they were before the nodes wrote to them. Safe for use by many threads. */
+/** Keeps files as they were before the nodes wrote to them. The class is thread-safe. */
 final class EarlierFiles {
     private final Path directory;
     private final Path empty;
@@ -27,7 +27,7 @@ final class EarlierFiles {
         this.empty = Files.createFile(directory.resolve("empty"));
     }
 
-    /** Only the first call for a file counts. */
+    /** Keeps a copy of a file. Only the first call for a file counts. */
     synchronized void keep(Path file) throws IOException {
         if (copyOf(file) != null) {
             return;
@@ -41,12 +41,18 @@ final class EarlierFiles {
         }
     }
 
-    /** A file that did not exist has an empty copy, as a power failure may leave it. Null if its past is unknown. */
+    /**
+     * Returns the earlier copy of a file, or null if its past is unknown. A file that did not exist has an empty copy,
+     * as a power failure may leave it.
+     */
     synchronized @Nullable Path copyOf(Path file) {
         return absent.stream().anyMatch(file::startsWith) ? empty : copies.get(file);
     }
 
-    /** What has come to exist since, including the contents of a directory that was moved into place. */
+    /**
+     * Returns the paths that were absent and exist now, including the contents of a directory that was moved into
+     * place.
+     */
     synchronized List<Path> created() throws IOException {
         List<Path> created = new ArrayList<>();
         for (Path path : absent) {

@@ -18,12 +18,15 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
- * Writes twice a second to {@code links.jsonl} how many bytes have crossed each link since the run began. A
- * thread of its own. Safe for use by many threads.
+ * Writes twice a second to {@code links.jsonl} how many bytes have crossed each link since the run began. A thread of
+ * its own. The class is thread-safe.
  */
 final class LinkSampler implements AutoCloseable {
     private static final long INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
-    /** Where counting is not free (a bridge is asked by a program) it takes no more than this share of the time. */
+    /**
+     * Counting takes at most one of this many parts of the time where it is not free, as when a program must query a
+     * bridge.
+     */
     private static final int SHARE = 20;
 
     private final Network network;
@@ -53,7 +56,10 @@ final class LinkSampler implements AutoCloseable {
         return sampler;
     }
 
-    /** Bytes by link as they were last counted; empty before that, or where the network does not count. */
+    /**
+     * Returns bytes by link as they were last counted. The result is empty before that, or where the network does not
+     * count.
+     */
     Map<Link, Long> latest() {
         return latest;
     }

@@ -23,9 +23,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** Writes and reads new keys that all hold a mark, which is a number that the store has not seen. Belongs to one thread. */
+/**
+ * Writes and reads new keys that all hold a mark, which is a number that the store has not seen. An instance belongs to
+ * one thread.
+ */
 final class MarkedKeys implements AutoCloseable {
-    /** So many that every shard of a cluster has one. */
+    /** The number of keys, which is enough for every shard of a cluster to have one. */
     static final int KEYS = 16;
 
     private static final long AGE_NANOS = Duration.ofSeconds(1).toNanos();

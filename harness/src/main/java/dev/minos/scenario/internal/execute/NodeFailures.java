@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the exits and log lines that are crashes. An endless run ends at one, because the signal with which its user
- * stops it later also ends the nodes. Belongs to one thread at a time.
+ * stops it later also ends the nodes. An instance belongs to one thread at a time.
  */
 final class NodeFailures {
     /** A line may yet be excused for so long, if its process gives up. */
@@ -60,8 +60,8 @@ final class NodeFailures {
     }
 
     /**
-     * Whether there is a reason to end a run without end. The history and the nodes' data grow all the time, and a store must
-     * not be blamed for a disk that the testbed has filled.
+     * Returns whether there is a reason to end an endless run. The history and the nodes' data grow all the time, and a
+     * store must not be blamed for a disk that the testbed has filled.
      */
     boolean isReasonToEnd() {
         List<NodeProcess.Exit> exits = system.crashes();
@@ -77,7 +77,7 @@ final class NodeFailures {
         return logsLeaveNoDoubt();
     }
 
-    /** Whether the system has found a failure itself. */
+    /** Returns whether the system has found a failure itself. */
     boolean isReportedByTheSystem() {
         return !reported().isEmpty();
     }
@@ -95,7 +95,7 @@ final class NodeFailures {
             system.fetchLogs();
             places = List.copyOf(logged().keySet());
         } catch (IOException e) {
-            // They are read again at the end, where this is told.
+            // The logs are read again at the end of the run, which reports this error.
             return false;
         }
         seenNanos.keySet().retainAll(places);
@@ -103,13 +103,16 @@ final class NodeFailures {
         return seenNanos.values().stream().anyMatch(since -> now - since >= DOUBT.toNanos());
     }
 
-    /** Why the testbed could not go on, when a run without end was ended for that; null otherwise. */
+    /** Returns why the testbed could not go on, if an endless run was ended for that, and otherwise null. */
     @Nullable
     String shortage() {
         return shortage;
     }
 
-    /** A reason for each, from logs that have been fetched; of a run that somebody has stopped, what was seen before. */
+    /**
+     * Returns a note for each crash, from logs that have been fetched. For a run that somebody has stopped, it returns
+     * only the crashes that were seen before.
+     */
     List<Note> atTheEnd(List<NodeProcess.Exit> crashes) throws IOException, InterruptedException {
         List<NodeProcess.Exit> exits = crashes;
         Map<CrashScan.Place, Note> lines = logged();
@@ -125,7 +128,9 @@ final class NodeFailures {
         return wrong.stream().distinct().toList();
     }
 
-    /** The crashes that {@link #atTheEnd} has left out, apart from the exits that the signal itself explains. */
+    /**
+     * Returns the crashes that {@link #atTheEnd} has left out, apart from the exits that the signal itself explains.
+     */
     List<Note> apartFrom(List<Note> found, List<NodeProcess.Exit> exits) throws IOException {
         List<Note> crashes = new ArrayList<>(logged().values());
         for (NodeProcess.Exit exit : exits) {
@@ -137,7 +142,7 @@ final class NodeFailures {
         return crashes;
     }
 
-    /** A clause that quotes each of these exits, and one for the excused lines of each node. */
+    /** Returns a clause that quotes each of these exits, and one for the excused lines of each node. */
     List<String> excused(List<RunProcesses.Exit> exits) throws IOException {
         List<String> clauses = new ArrayList<>();
         for (RunProcesses.Exit exit : exits) {
@@ -155,7 +160,7 @@ final class NodeFailures {
         return logs.crashes(system.nodes());
     }
 
-    /** Whoever stops the run after that does not undo it. */
+    /** Returns the failures unless a signal may have caused them. A later stop of the run does not undo them. */
     private <T> List<T> beforeAnySignal(List<T> wrong) {
         try {
             return state.unlessInterrupted(wrong);

@@ -41,7 +41,9 @@ final class OnlineChecks implements AutoCloseable {
         this.judge = OnlineJudge.start(modes, (mode, violation) -> violated(mode));
     }
 
-    /** The modes whose violation stops the run or its rounds; all modes if a live page shows the verdicts. */
+    /**
+     * Returns the modes whose violation stops the run or its rounds, or all modes if a live page shows the verdicts.
+     */
     private static Set<String> modes(Scenario scenario, boolean isWatched) {
         if (!scenario.workload().kind().isOfRegisters()) {
             return Set.of();
@@ -61,18 +63,21 @@ final class OnlineChecks implements AutoCloseable {
         return expected;
     }
 
-    /** Only a violation that may be the scenario's symptom does, since another bug must not cut the test for this one short. */
+    /**
+     * Returns whether a violation of the mode ends the rounds. Only one that may be the scenario's symptom does, since
+     * another bug must not cut the test for this one short.
+     */
     private static boolean endsRounds(Scenario scenario, String mode) {
         return scenario.rounds() > 1 && FailureKind.mayViolate(scenario.symptom(), mode, scenario.expected(mode));
     }
 
-    /** Whether a violation has made further rounds needless. */
+    /** Returns whether a violation has made further rounds needless. */
     boolean endsRounds() {
         return judge.violated().keySet().stream()
                 .anyMatch(mode -> scenario.stopAt().contains(mode) || endsRounds(scenario, mode));
     }
 
-    /** A listener for the history's events that passes each to {@code first} and then checks it. */
+    /** Returns a listener for the history's events that passes each to {@code first} and then checks it. */
     Consumer<RecordedEvent> after(Consumer<RecordedEvent> first) {
         return modes.isEmpty() ? first : first.andThen(judge::accept);
     }
@@ -82,8 +87,8 @@ final class OnlineChecks implements AutoCloseable {
     }
 
     /**
-     * The verdicts of the modes that can end the run. A mode that was only watched decides nothing, so that watching does
-     * not change a result.
+     * Returns the verdicts of the modes that can end the run. A mode that was only watched decides nothing, so that
+     * watching does not change a result.
      *
      * @param allStopped false if clients still run; the history then grows, and only a violation is certain
      */
@@ -108,7 +113,7 @@ final class OnlineChecks implements AutoCloseable {
         state.enough();
     }
 
-    /** The progress line of an endless run. */
+    /** Returns the progress line of an endless run. */
     String progress(RunningTally tally) {
         Runtime runtime = Runtime.getRuntime();
         List<String> soFar = new ArrayList<>();

@@ -56,7 +56,7 @@ public final class OnlineJudge implements AutoCloseable {
         return judge;
     }
 
-    /** The next event of the run. */
+    /** Takes the next event of the run. */
     public void accept(RecordedEvent event) {
         boolean interrupted = false;
         boolean given = false;
@@ -73,12 +73,15 @@ public final class OnlineJudge implements AutoCloseable {
         }
     }
 
-    /** The verdicts so far, by mode; they lag slightly behind the events. Empty until the first events are decided. */
+    /**
+     * Returns the verdicts so far, by mode. They lag slightly behind the events, and the map is empty until the first
+     * events are decided.
+     */
     public Map<String, OnlineVerdict> verdicts() {
         return verdicts;
     }
 
-    /** How many events, operations and configurations it retains, which determines its memory use. */
+    /** Returns how many events, operations and configurations the check retains, which determines its memory use. */
     public long remembered() {
         return remembered;
     }
@@ -100,7 +103,7 @@ public final class OnlineJudge implements AutoCloseable {
         return verdicts;
     }
 
-    /** The modes with a known violation, which no later event can undo. */
+    /** Returns the modes with a known violation, which no later event can undo. */
     public Map<String, OnlineVerdict> violated() {
         Map<String, OnlineVerdict> certain = new TreeMap<>(verdicts);
         certain.values().removeIf(verdict -> verdict.decision() != Decision.VIOLATED);
@@ -144,7 +147,10 @@ public final class OnlineJudge implements AutoCloseable {
         });
     }
 
-    /** Does {@code what} with the checker; tells of its first violation. One that breaks down decides nothing more. */
+    /**
+     * Applies {@code what} to the checker, and reports its first violation. A checker that breaks down decides nothing
+     * more.
+     */
     private void watched(String mode, OnlineChecker checker, Consumer<OnlineChecker> what) {
         if (broken.containsKey(mode)) {
             return;

@@ -32,10 +32,10 @@ import java.util.stream.Stream;
  */
 record OutsideFiles(Map<Path, String> names, List<Path> homes) {
     /**
-     * To be called while the nodes are paused.
+     * Finds the files. The nodes must be paused.
      *
-     * @param observed what the nodes were seen to open for writing. That misses io_uring, so their working directories and
-     *     their open files count too
+     * @param observed what the nodes were seen to open for writing. That misses io_uring, so their working directories
+     *     and their open files count too
      */
     static OutsideFiles of(Cluster cluster, List<String> nodes, Collection<Path> observed) throws IOException {
         Map<Path, String> names = new TreeMap<>();
@@ -78,7 +78,10 @@ record OutsideFiles(Map<Path, String> names, List<Path> homes) {
         return homes.stream().anyMatch(file::startsWith);
     }
 
-    /** The permissions of a descriptor's link are those with which it was opened. */
+    /**
+     * Returns the files that a process has open for writing. The permissions of a descriptor's link are those with
+     * which it was opened.
+     */
     private static List<Path> openForWriting(long pid) {
         List<Path> files = new ArrayList<>();
         try (Stream<Path> links = Files.list(Path.of("/proc/" + pid + "/fd"))) {
@@ -93,7 +96,7 @@ record OutsideFiles(Map<Path, String> names, List<Path> homes) {
                 }
             }
         } catch (IOException | UncheckedIOException ended) {
-            // Its working directory is still looked at.
+            // The process has ended, but its working directory is still examined.
         }
         files.removeIf(file -> file.startsWith("/proc") || file.startsWith("/sys"));
         return files;

@@ -82,7 +82,7 @@ public final class Progress implements AutoCloseable {
         }
     }
 
-    /** A run without end tells of itself once a minute, in lines that stay. */
+    /** Prints the summary of an endless run, once a minute, in a line that stays. */
     private void summarize() {
         String summary = soFar.get();
         if (summary != null) {
@@ -110,7 +110,10 @@ public final class Progress implements AutoCloseable {
                 fault == null ? state.phase() : fault);
     }
 
-    /** Blank once the planned time has passed: extended steps and the final reads have no known length. */
+    /**
+     * Returns the time that is left as text. The text is blank once the planned time has passed, because extended steps
+     * and the final reads have no known length.
+     */
     static String timeLeft(Duration expected, long elapsedSeconds) {
         if (expected.compareTo(Timing.ENDLESS) >= 0) {
             return "";
@@ -120,7 +123,10 @@ public final class Progress implements AutoCloseable {
         return left > 0 ? text : " ".repeat(text.length());
     }
 
-    /** Empty until a leader has been seen: the nodes may not have been polled yet, or may not report one. */
+    /**
+     * Returns the text about the leader. It is empty until a leader has been seen, because the nodes may not have been
+     * polled yet, or may not report one.
+     */
     private String leaderText() {
         Optional<NodeStatus> current = leader.get();
         hasSeenLeader |= current.isPresent();

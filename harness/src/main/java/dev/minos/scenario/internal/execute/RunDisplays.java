@@ -15,7 +15,7 @@ public interface RunDisplays {
 
     Progress progress(ProgressSources sources);
 
-    /** Whether there is a live view, which needs online verdicts for every mode. */
+    /** Returns whether there is a live view, which needs online verdicts for every mode. */
     boolean isWatched();
 
     void show(LiveRun run);

@@ -23,14 +23,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run's use of the cluster's {@link Supervisor}, and its part of the record of the processes. Belongs to the thread of
- * the run, except for {@link #events}.
+ * One run's use of the cluster's {@link Supervisor}, and its part of the record of the processes. An instance belongs
+ * to the thread of the run, except for {@link #events}.
  */
 final class RunProcesses implements AutoCloseable {
     private final RunFacts run;
     private final SystemUnderTest system;
 
-    /** Null if the run has a cluster of its own. */
+    /** The run's lease of a shared cluster; null if the run has a cluster of its own. */
     private final @Nullable ClusterLease lease;
 
     private final Supervisor supervisor;
@@ -72,12 +72,12 @@ final class RunProcesses implements AutoCloseable {
         supervisor.allow(run.scenario().timing().settleWithin());
     }
 
-    /** Where this run's part begins in the file that the node writes. */
+    /** Returns where this run's part begins in the file that the node writes. */
     long logStart(String node) {
         return lease == null ? 0 : lease.logStart(node);
     }
 
-    /** The node's events since the cluster started, with their positions in this run's part of its log. */
+    /** Returns the node's events since the cluster started, with their positions in this run's part of its log. */
     List<ProcessEvent> events(String node) {
         return supervisor.logs().events(node).stream()
                 .map(event -> inThisRun(node, event))
@@ -134,7 +134,7 @@ final class RunProcesses implements AutoCloseable {
         return word.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** The excused exits, once the run has ended. */
+    /** Returns the excused exits, once the run has ended. */
     List<Exit> excused() {
         return List.copyOf(excused);
     }

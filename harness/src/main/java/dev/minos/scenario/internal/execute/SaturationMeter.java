@@ -11,10 +11,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the machine's load until it is closed, and reports it to the clients' pace.
- * Utilization comes from the kernel's counters. The
- * scheduling delay is how late a sleeping thread wakes up: the threads of clients and nodes wait for messages most of
- * the time, and suffer the same delay with each one. Safe for use by many threads.
+ * Measures the machine's load until it is closed, and reports it to the clients' pace. Utilization comes from the
+ * kernel's counters. The scheduling delay is how late a sleeping thread wakes up: the threads of clients and nodes wait
+ * for messages most of the time, and suffer the same delay with each one. The class is thread-safe.
  */
 final class SaturationMeter implements AutoCloseable {
     private static final long SLEEP_NANOS = Duration.ofMillis(20).toNanos();
@@ -73,7 +72,7 @@ final class SaturationMeter implements AutoCloseable {
         }
     }
 
-    /** The load so far; null if it could not be measured. */
+    /** Returns the load so far, or null if it could not be measured. */
     synchronized @Nullable Saturation read() {
         double utilization = CpuTimes.now().utilizationSince(before);
         return wakeUps == 0 || Double.isNaN(utilization)

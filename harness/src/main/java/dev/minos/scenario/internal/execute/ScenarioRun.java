@@ -84,12 +84,12 @@ public final class ScenarioRun {
             this(seed, suite, command, systems, display, NOBODY, false);
         }
 
-        /** The same with a listener that gets each run just before its cluster starts. */
+        /** Returns a copy with a listener that gets each run just before its cluster starts. */
         public Setup watchedBy(Consumer<RunView> other) {
             return new Setup(seed, suite, command, systems, display, other, drawn);
         }
 
-        /** The same for randomly generated faults: one that finds no target, such as a leader, is skipped. */
+        /** Returns a copy for randomly generated faults. A fault that finds no target, such as a leader, is skipped. */
         public Setup withDrawnFaults() {
             return new Setup(seed, suite, command, systems, display, watcher, true);
         }
@@ -98,7 +98,7 @@ public final class ScenarioRun {
             return watcher != NOBODY;
         }
 
-        /** The same for one scenario, with its seed and its cluster. */
+        /** Returns a copy for one scenario, with its seed and its cluster. */
         public Setup on(Systems cluster, long ofScenario) {
             return new Setup(ofScenario, suite, command, cluster, display, watcher, drawn);
         }
@@ -126,7 +126,7 @@ public final class ScenarioRun {
         engine = other;
     }
 
-    /** Not API. */
+    /** Returns the state of the run. This method is not API. */
     public RunState state() {
         return state;
     }
@@ -136,8 +136,8 @@ public final class ScenarioRun {
     }
 
     /**
-     * The verdict, which is also in the run's directory. An exception means that nothing could be run at all, or that
-     * the cluster, which has not been started then, cannot support the scenario.
+     * Runs the scenario and returns its verdict, which is also in the run's directory. An exception means that nothing
+     * could be run at all, or that the cluster, which has not been started then, cannot support the scenario.
      */
     public RunResult run() throws IOException, InterruptedException, CannotInjectException {
         List<Companion> load =
@@ -155,7 +155,10 @@ public final class ScenarioRun {
         }
     }
 
-    /** Not API: the same on a leased cluster that expects these companions, whose results follow this scenario's. */
+    /**
+     * Runs the scenario on a leased cluster that expects these companions. Their results follow this scenario's. This
+     * method is not API.
+     */
     public List<RunResult> run(List<Companion> companions)
             throws IOException, InterruptedException, CannotInjectException {
         if (facts.policy().endsBySignal() && facts.scenario().needs().contains(Need.DISK)) {
@@ -279,7 +282,10 @@ public final class ScenarioRun {
         void write() throws IOException;
     }
 
-    /** A disk that is full by now must not hide what has been found. */
+    /**
+     * Writes a file, and keeps a failure for {@link #unwritten}. A disk that is full by now must not hide what has been
+     * found.
+     */
     private void written(Writing file) {
         try {
             file.write();
@@ -288,7 +294,7 @@ public final class ScenarioRun {
         }
     }
 
-    /** Why some results could not be written; null when all were. */
+    /** Returns why some results could not be written, or null if all were. */
     @Nullable
     IOException unwritten() {
         return unwritten;
@@ -303,7 +309,7 @@ public final class ScenarioRun {
         }
     }
 
-    /** The last remark depends on the outcome, and changes nothing. */
+    /** Returns the verdict of the run. Its last remark depends on the outcome, and does not change it. */
     private RunVerdict judge(Observed observed, FinishedRun.Circumstances circumstances)
             throws IOException, InterruptedException {
         Scenario scenario = facts.scenario();
@@ -327,7 +333,10 @@ public final class ScenarioRun {
         return setup.systems().diskDoubt(facts.scenario(), facts.directory().path(), state::interrupted);
     }
 
-    /** An endless run keeps no history in memory, so its modes have the results of the online check. */
+    /**
+     * Returns the results of the modes. An endless run keeps no history in memory, so its modes have the results of the
+     * online check.
+     */
     private List<ModeResult> modes(Observed observed) {
         RunningTally tally = observed.tally();
         return tally == null

@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Polls every node's status and writes it to {@code status.jsonl}: five times a second around faults and role changes,
- * twice a second while the cluster is steady. While a trigger waits it polls faster, and writes the additional samples only if they show a change. One thread a node, so that a paused node does not hide the others. Safe
- * for use by many threads.
+ * twice a second while the cluster is steady. While a trigger waits it polls faster, and writes the additional samples
+ * only if they show a change. Each node has its own thread, so that a paused node does not hide the others. The class
+ * is thread-safe.
  */
 final class StatusSampler implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(200);
@@ -62,12 +63,12 @@ final class StatusSampler implements AutoCloseable {
         return sampler;
     }
 
-    /** The leader of the highest term that answered lately, as text for the progress line. */
+    /** Returns the status of the leader with the highest term that responded lately, for the progress line. */
     Optional<NodeStatus> leader() {
         return latest.values().stream().filter(NodeStatus::leads).max(Comparator.comparingLong(NodeStatus::term));
     }
 
-    /** What each node said when it was last asked; those that did not answer are missing. */
+    /** Returns what each node said when it was last asked; those that did not answer are missing. */
     Map<String, NodeStatus> latest() {
         return Map.copyOf(latest);
     }

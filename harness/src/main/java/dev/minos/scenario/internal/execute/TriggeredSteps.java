@@ -17,7 +17,7 @@ final class TriggeredSteps {
 
     private TriggeredSteps() {}
 
-    /** The schedule in groups of steps that run together. All steps of a group but the first have a trigger. */
+    /** Returns the schedule in groups of steps that run together. All steps of a group but the first have a trigger. */
     static List<List<Step>> groups(List<Step> schedule) {
         List<List<Step>> groups = new ArrayList<>();
         boolean isOpen = false;
@@ -48,7 +48,10 @@ final class TriggeredSteps {
         return new Plan(steps);
     }
 
-    /** How long triggers may wait in the first pass, which always completes: the time that is left, or their limits. */
+    /**
+     * Returns how long triggers may wait in the first pass, which always completes: the time that is left, or their
+     * limits.
+     */
     static Duration firstPass(List<Step> group, Duration left) {
         Duration needed = Duration.ZERO;
         for (Step step : group) {

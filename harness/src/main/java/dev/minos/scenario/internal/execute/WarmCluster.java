@@ -134,7 +134,7 @@ public final class WarmCluster implements AutoCloseable {
         }
     }
 
-    /** Whether a scenario can run at the same time as others, as their episode or as a companion. */
+    /** Returns whether a scenario can run at the same time as others, as their episode or as a companion. */
     public static boolean canAccompany(Scenario companion) {
         return ReusePolicy.canAccompany(companion);
     }

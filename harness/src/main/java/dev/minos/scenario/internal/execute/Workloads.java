@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The workloads of one run. The first one's traffic drives the fault schedule. Belongs to the thread of the run. */
+/**
+ * The workloads of one run. The first one's traffic drives the fault schedule. An instance belongs to the thread of the
+ * run.
+ */
 record Workloads(List<WorkloadExecution> all) implements AutoCloseable {
     interface Step {
         void take(WorkloadExecution workload) throws IOException, InterruptedException;
@@ -27,7 +30,7 @@ record Workloads(List<WorkloadExecution> all) implements AutoCloseable {
         concurrently(one -> one.check(one.finalChecks(machine), recovery, obstacle));
     }
 
-    /** A single workload stays on the thread of the run. */
+    /** Takes a step for all workloads in parallel. A single workload stays on the thread of the run. */
     void concurrently(Step step) throws IOException, InterruptedException {
         if (companions().isEmpty()) {
             step.take(first());

@@ -34,11 +34,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /**
- * Writes in each of the system's write modes beside the workload. Belongs to the thread of the run.
+ * Writes in each of the system's write modes beside the workload. An instance belongs to the thread of the run.
  *
- * <p>A mode has a client at every node, a new key for every write or a log for every client, and a history of its own. Its writes are therefore no
- * part of any other check: their loss cannot convict a read mode or another write mode, and a write that a deposed
- * primary acknowledges does not count as progress of the cluster.
+ * <p>A mode has a client at every node, a new key for every write or a log for every client, and a history of its own.
+ * Its writes are therefore no part of any other check: their loss cannot convict a read mode or another write mode, and
+ * a write that a deposed primary acknowledges does not count as progress of the cluster.
  */
 final class WriteModeClients implements AutoCloseable {
     /** Writes a second of each client. */
@@ -56,7 +56,10 @@ final class WriteModeClients implements AutoCloseable {
     /** Counts these writes, which keeps them out of the run's figures. */
     private final RunState uncounted = new RunState();
 
-    /** Without clients unless the run can prove a loss: it must end, and read single keys or logs. */
+    /**
+     * Prepares the write modes. There are no clients unless the run can prove a loss: it must end, and read single keys
+     * or logs.
+     */
     WriteModeClients(RunFacts run, ClientContext context) throws IOException {
         this.context = context;
         if (run.scenario().timing().endless()
@@ -74,7 +77,7 @@ final class WriteModeClients implements AutoCloseable {
         return context.workload().kind().needs().contains(Logs.CAPABILITY);
     }
 
-    /** The clients write until those of the workload are told to stop. */
+    /** Starts the clients, which write until those of the workload are told to stop. */
     void start() {
         List<String> nodes = context.system().nodes();
         recorders.forEach((mode, recorder) -> {
@@ -89,7 +92,7 @@ final class WriteModeClients implements AutoCloseable {
         });
     }
 
-    /** The number after those of the clients is that of the final reads. */
+    /** Returns the log of a client. The number after those of the clients is that of the final reads. */
     private ClientLog log(Recorder recorder, int client) {
         return new ClientLog(
                 recorder, uncounted, client, context.system().nodes().size() + 1);
@@ -114,12 +117,12 @@ final class WriteModeClients implements AutoCloseable {
         }
     }
 
-    /** What the first client that failed has thrown. */
+    /** Returns what the first client that failed has thrown. */
     List<String> failures() {
         return failures.stream().limit(1).toList();
     }
 
-    /** One for each mode. Call it when the clients have stopped. */
+    /** Returns a check for each mode. The clients must have stopped. */
     List<WriteModeCheck> checks() {
         List<WriteModeCheck> checks = new ArrayList<>();
         recorders.forEach((mode, recorder) -> {

@@ -94,7 +94,7 @@ public final class JUnitXml {
         return new Case(result.scenario().name(), "as expected", millis, problem, inside);
     }
 
-    /** What a reader should know even of a run that passed. */
+    /** Returns what a reader should know even of a run that passed. */
     private static String output(RunResult result) {
         List<String> lines = new ArrayList<>();
         if (!result.lostWrites().isEmpty() && result.conclusion() == Conclusion.EXPECTED) {
@@ -131,7 +131,10 @@ public final class JUnitXml {
         return expectation == Expectation.KEPT ? "the guarantee to hold" : expectation.text();
     }
 
-    /** Some CI servers show only the attribute, and GitLab only the text. */
+    /**
+     * Returns an element with the message as both attribute and text. Some CI servers show only the attribute, and
+     * GitLab only the text.
+     */
     private static String element(String name, String message, List<Anomaly> anomalies) {
         String type =
                 anomalies.isEmpty() ? "" : " type=\"" + escape(anomalies.get(0).name()) + "\"";
@@ -164,7 +167,7 @@ public final class JUnitXml {
         return escaped.toString();
     }
 
-    /** XML 1.0, section 2.2. */
+    /** Returns whether a character may be written as it is, by section 2.2 of XML 1.0. */
     private static boolean isAllowed(int c) {
         return (c >= 0x20 && c < 0xD800) || (c >= 0xE000 && c <= 0xFFFD) || c >= 0x10000;
     }

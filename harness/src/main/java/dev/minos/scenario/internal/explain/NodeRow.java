@@ -41,13 +41,15 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
     /** Fewer requests may have met the last fault. */
     private static final int FEWEST_FAILURES = 3;
 
-    /** Whether the rows may explain the run. They say nothing about other failures, such as an exceeded limit. */
+    /**
+     * Returns whether the rows may explain the run. They say nothing about other failures, such as an exceeded limit.
+     */
     public static boolean areDue(RunVerdict verdict) {
         return verdict.isStoreFailure()
                 && verdict.recorded().failures().stream().anyMatch(reason -> reason.kind() != Clause.Kind.OTHER);
     }
 
-    /** The first occurrence of each crash of which something was logged. */
+    /** Returns the first occurrence of each crash of which something was logged. */
     public static List<Note> traces(RunVerdict verdict) {
         Set<String> seen = new HashSet<>();
         return verdict.recorded().failures().stream()

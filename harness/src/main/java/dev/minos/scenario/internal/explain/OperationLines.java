@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells of one operation, with what the timeline proves about its node while it was in progress. */
 record OperationLines(Timeline timeline) {
-    /** An indeterminate operation is told at its invocation, and any other at its completion. */
+    /**
+     * Returns the line of an operation. An indeterminate operation is told at its invocation, and any other at its
+     * completion.
+     */
     Line of(Operation operation, String remark) {
         String node = Objects.requireNonNullElse(operation.node(), "a node");
         String what = "#" + operation.index() + ", " + what(operation);

@@ -15,9 +15,9 @@ public final class ResultsJson {
     private ResultsJson() {}
 
     /**
-     * One object with {@code suite}, {@code seed}, {@code directory}, {@code report}, {@code outcome}, {@code exit} and
-     * {@code scenarios}: of each its {@code directory}, how long it took in {@code millis}, and what is in its
-     * verdict.json.
+     * Returns one object with {@code suite}, {@code seed}, {@code directory}, {@code report}, {@code outcome},
+     * {@code exit} and {@code scenarios}: of each its {@code directory}, how long it took in {@code millis}, and what
+     * is in its verdict.json.
      */
     public static String of(Suite suite, long seed, Path directory, @Nullable Path report, List<RunResult> results) {
         Conclusion worst =

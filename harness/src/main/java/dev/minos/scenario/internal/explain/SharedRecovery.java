@@ -6,11 +6,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
-/** A recovery belongs to all faults since the store last recovered, because any of them may have delayed it. */
+/**
+ * Finds the faults that share a recovery. A recovery belongs to all faults since the store last recovered, because any
+ * of them may have delayed it.
+ */
 public final class SharedRecovery {
     private SharedRecovery() {}
 
-    /** The faults that were healed before this one, and after which no recovery was seen, in the order of their healing. */
+    /**
+     * Returns the faults that were healed before this one, and after which no recovery was seen, in the order of their
+     * healing.
+     */
     public static List<Window> earlier(Window healed, Collection<Window> windows) {
         List<Window> before = windows.stream()
                 .filter(other -> other.toNanos() < healed.toNanos())

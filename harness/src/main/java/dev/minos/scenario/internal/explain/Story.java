@@ -23,14 +23,14 @@ import java.util.function.ToLongFunction;
 public record Story(String title, List<Line> lines) {
     private static final int MOST_STORIES = 3;
 
-    /** These failures describe how a run ended. They get a story only if no other failure has one. */
+    /** The failures that describe how a run ended. They get a story only if no other failure has one. */
     private static final Set<FailureKind.Category> AFTERMATH =
             Set.of(FailureKind.Category.OTHER, FailureKind.Category.DIVERGED, FailureKind.Category.NO_RECOVERY);
 
-    /** So many faults and changes of the nodes are told. Those nearest to the failure's own lines come first. */
+    /** The most faults and changes of the nodes in a story. Those nearest to the failure's own lines are preferred. */
     private static final int MOST_EVENTS = 14;
 
-    /** Of those, so many may precede the failure's first line. */
+    /** The most faults and changes of the nodes that may precede the failure's first line. */
     private static final int MOST_EARLIER = 8;
 
     /** A fact, and its moment on the run's clock. */

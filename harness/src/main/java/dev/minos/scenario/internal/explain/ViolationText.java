@@ -37,7 +37,7 @@ public final class ViolationText {
     private ViolationText() {}
 
     /**
-     * The lines to print below a scenario's result. Modes in which anything may happen are left to the report.
+     * Returns the lines to print below a scenario's result. Modes in which anything may happen are left to the report.
      *
      * @param directory the run's directory
      */
@@ -105,19 +105,22 @@ public final class ViolationText {
         return lines;
     }
 
-    /** The {@link #lines} of a run without what it says elsewhere: the quoted anomaly, staleness bounds and Knossos' opinion. */
+    /**
+     * Returns the {@link #lines} of a run without what it says elsewhere: the quoted anomaly, staleness bounds and
+     * Knossos' opinion.
+     */
     public static List<String> below(RunResult result) {
         return unquoted(
                 result.verdict(),
                 read(result.directory(), run -> lines(result.modes(), run, SHOWN_ELSEWHERE, ViolationText::ofCluster)));
     }
 
-    /** The same for the anomalies of one mode, without indentation. */
+    /** Returns the lines for the anomalies of one mode, without indentation and without what the run says elsewhere. */
     public static List<String> below(RunResult result, ModeResult mode) {
         return unquoted(result.verdict(), read(result.directory(), run -> of(mode, run, SHOWN_ELSEWHERE)));
     }
 
-    /** These lines without the anomaly that the verdict's sentence quotes. */
+    /** Returns the lines without the anomaly that the verdict's sentence quotes. */
     public static List<String> unquoted(RunVerdict verdict, List<String> lines) {
         List<String> rest = new ArrayList<>(lines);
         verdict.quotedAnomaly().ifPresent(quoted -> {
@@ -128,13 +131,16 @@ public final class ViolationText {
         return rest;
     }
 
-    /** The description in a line of {@link #lines}, without its article, if the sentence quotes it; otherwise empty. */
+    /**
+     * Returns the description in a line of {@link #lines}, without its article, if the sentence quotes it, and
+     * otherwise an empty string.
+     */
     public static String quoted(String line, String sentence) {
         String text = line.strip().replaceFirst("^([\\w-]+: )?([Tt]he )?", "");
         return text.contains(" ") && sentence.contains(text) ? text : "";
     }
 
-    /** How many reads of a mode were stale, and by how much; empty if that was not measured. */
+    /** Returns how many reads of a mode were stale, and by how much. The result is empty if that was not measured. */
     public static String staleReads(ModeResult mode) {
         ModeResult.StaleReads stale = mode.staleness();
         if (stale == null || stale.reads() == 0) {
@@ -155,7 +161,7 @@ public final class ViolationText {
                 stale.maxVersions() == 1 ? "" : "s");
     }
 
-    /** The anomalies of one mode, and its details except the hidden ones. */
+    /** Returns the anomalies of one mode, and its details except the hidden ones. */
     private static List<String> of(ModeResult mode, RecordedRun run, Set<String> hidden) {
         List<String> lines = new ArrayList<>();
         lines.add(ModeStatus.Kind.ofViolation(mode).note() + " violation in " + mode.mode() + ":");
@@ -195,7 +201,10 @@ public final class ViolationText {
         }
     }
 
-    /** Empty if it cannot be read: the evidence is then printed without a picture. */
+    /**
+     * Returns the run's history, or an empty one if it is too large or cannot be read. The evidence is then printed
+     * without a picture.
+     */
     static History history(RecordedRun run) {
         try {
             return Files.size(run.files().history()) > MAX_HISTORY_BYTES

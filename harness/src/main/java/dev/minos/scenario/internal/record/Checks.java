@@ -27,7 +27,10 @@ public final class Checks {
 
     private Checks() {}
 
-    /** A failure counts even if the check was incomplete, and a check passes only if nothing stood in its way. */
+    /**
+     * Returns the outcome of a check. A failure counts even if the check was incomplete, and a check passes only if
+     * nothing stood in its way.
+     */
     public static Check of(String name, String mode, @Nullable String failure, @Nullable String obstacle) {
         return failure != null
                 ? new Check(name, mode, Check.Status.FAILED, failure)
@@ -49,7 +52,7 @@ public final class Checks {
         return check.status() == Check.Status.FAILED;
     }
 
-    /** Those of one mode. A violation that the scenario allows is still a failed check. */
+    /** Returns the checks of one mode. A violation that the scenario allows is still a failed check. */
     public static List<Check> of(ModeResult mode) {
         String anomaly =
                 mode.anomalies().stream().map(Anomaly::description).findFirst().orElse("");

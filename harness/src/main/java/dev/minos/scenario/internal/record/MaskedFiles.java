@@ -91,7 +91,10 @@ public record MaskedFiles(Secrets secrets) {
         return found;
     }
 
-    /** The store's own data must still open, so a file of it is not changed. It goes where only its owner can read it. */
+    /**
+     * Moves files of the store's data to where only their owner can read them. They are not masked, because the data
+     * must still open.
+     */
     private static void moveAway(List<Path> files, Path directory, Consumer<String> told) {
         try {
             Path elsewhere = Files.createTempDirectory("minos-data-");
@@ -110,7 +113,7 @@ public record MaskedFiles(Secrets secrets) {
         if (name.endsWith(".jsonl")) {
             maskLines(file, name.equals("history.jsonl") ? field -> !field.equals("error") : IS_DATA);
         } else if (name.equals("log-templates.json")) {
-            // Its fields are lines of a log.
+            // The field names of this file are lines of a log.
             AtomicFiles.write(file, strings(Files.readString(file), (field, string) -> false));
         } else if (name.endsWith(".json")) {
             AtomicFiles.write(file, json(Files.readString(file)));
@@ -153,7 +156,10 @@ public record MaskedFiles(Secrets secrets) {
         }
     }
 
-    /** A file may have any bytes and any size, so it is read in chunks that overlap. */
+    /**
+     * Returns whether a file contains a secret. A file may have any bytes and any size, so it is read in chunks that
+     * overlap.
+     */
     private boolean hasSecret(Path file) throws IOException {
         for (long position = 0; position < Files.size(file); position += CHUNK_BYTES) {
             String chunk = chunk(file, position);
@@ -171,7 +177,7 @@ public record MaskedFiles(Secrets secrets) {
         }
     }
 
-    /** The same document, in the same layout, without secrets in its sentences. */
+    /** Returns a JSON document in its own layout, but without secrets in its sentences. */
     public String json(String text) {
         return json(text, IS_DATA);
     }

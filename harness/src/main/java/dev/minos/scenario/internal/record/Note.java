@@ -29,9 +29,9 @@ public record Note(Effect effect, Clause clause, String check, String mode, Stri
         INTERRUPTED,
         /** A sentence that follows the verdict. */
         REMARK,
-        /** Only programs read it. */
+        /** The note is a fact that only programs read. */
         FACT,
-        /** Its check has passed, unless another note says otherwise. */
+        /** The note's check has passed, unless another note says otherwise. */
         CHECK_PASSED,
         /** The run can still pass. */
         CHECK_NOT_MADE,
@@ -91,7 +91,9 @@ public record Note(Effect effect, Clause clause, String check, String mode, Stri
         return new Note(other, clause, check, mode, symptom, details);
     }
 
-    /** Users' files of known findings have symptoms, so a released one must never change. */
+    /**
+     * Returns a copy with a symptom. Users' files of known findings have symptoms, so a released one must never change.
+     */
     public Note withSymptom(String key) {
         return new Note(effect, clause, check, mode, key, details);
     }

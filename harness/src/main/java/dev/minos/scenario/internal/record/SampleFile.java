@@ -8,7 +8,7 @@ import java.nio.file.Path;
 
 /**
  * A file of samples, one JSON object a line, each on the disk as soon as it is written. It may be closed while others
- * still write: what comes later is dropped. Safe for use by many threads.
+ * still write: what comes later is dropped. The class is thread-safe.
  */
 public final class SampleFile implements AutoCloseable {
     private final BufferedWriter out;

@@ -29,11 +29,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs candidates on real clusters, one cluster at a time. Belongs to one thread; {@link #stop} may come from any. Of the
- * runs' directories it keeps the failed replays and those that the testbed could not run.
+ * Runs candidates on real clusters, one cluster at a time. An instance belongs to one thread; {@link #stop} may come
+ * from any. Of the runs' directories it keeps the failed replays and those that the testbed could not run.
  */
 final class ClusterTrials implements Trials, AutoCloseable {
-    /** So many runs in a row that the testbed cannot make are no accident. */
+    /** The number of runs in a row that the testbed must fail to make before that is taken to be no accident. */
     private static final int MOST_ERRORS = 3;
 
     private static final String TRIAL = "trial";
@@ -138,7 +138,7 @@ final class ClusterTrials implements Trials, AutoCloseable {
         return trial;
     }
 
-    /** A run that could not be made shows nothing, so it is made again. */
+    /** Runs a candidate. A run that could not be made shows nothing, so it is made again. */
     private Trial run(String what, Candidate candidate) throws IOException, InterruptedException, Stopped {
         while (!stopped) {
             Path directory = newDirectory(what);

@@ -42,7 +42,7 @@ public record CrashRecord(
     public record Seen(
             FileStep step, long count, int bursts, @Nullable FaultSpan cause) {}
 
-    /** Absent files read as empty. */
+    /** Reads the record of a run. Absent files read as empty. */
     public static CrashRecord read(RecordedRun recorded) throws IOException {
         Path run = recorded.files().path();
         List<FaultSpan> all = recorded.faults().stream()
@@ -93,7 +93,7 @@ public record CrashRecord(
                 .findFirst();
     }
 
-    /** Without those that came only before the run, where no fault can strike. */
+    /** Returns the steps, without those that came only before the run, where no fault can strike. */
     public List<String> steps() {
         return seen.stream()
                 .filter(one -> one.count() > 0)
@@ -111,7 +111,7 @@ public record CrashRecord(
                 && ((PowerFault) Fault.parse(fault)).strict();
     }
 
-    /** Each as {@code FAULT at STEP}, without the fault's target. */
+    /** Returns the faults that struck at a step, each as {@code FAULT at STEP}, without the fault's target. */
     public List<String> struck() {
         return faults.stream()
                 .filter(fault -> steps().contains(fault.log().evidence().getOrDefault(FileStep.EVIDENCE, "")))

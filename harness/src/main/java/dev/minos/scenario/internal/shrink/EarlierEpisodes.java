@@ -22,7 +22,7 @@ public final class EarlierEpisodes {
         }
     }
 
-    /** In the order in which they ran; none for a run on a fresh cluster. */
+    /** Reads the scenarios in the order in which they ran. A run on a fresh cluster has none. */
     static List<Scenario> read(Path run) throws IOException {
         List<Scenario> earlier = new ArrayList<>();
         for (int back = 1; Files.exists(file(run, back)); back++) {

@@ -10,7 +10,10 @@ import java.time.Duration;
  * clients are slow or the faults leave little time for writes.
  */
 final class EarlierWrites {
-    /** Only acknowledged writes are counted, but rejected ones may fill a store's log too. */
+    /**
+     * The factor by which the warm-up exceeds the acknowledged writes. Only those are counted, but rejected ones may
+     * fill a store's log too.
+     */
     private static final int MARGIN = 3;
 
     private static final double USUAL_SECONDS = 5;
@@ -23,7 +26,10 @@ final class EarlierWrites {
 
     private EarlierWrites() {}
 
-    /** The writers keep their higher rate for the whole run. */
+    /**
+     * Raises the scenario's rate of writes and its warm-up to make up for the earlier writes. The writers keep their
+     * higher rate for the whole run.
+     */
     static void restore(ScenarioBuilder draft, long acknowledged) {
         long writes = MARGIN * acknowledged;
         Workload old = draft.workload;

@@ -83,8 +83,8 @@ record Onset(long nanos, long writeNanos, long harmNanos, List<FaultSpan> faults
     }
 
     /**
-     * When each step began; {@link #NEVER} for one that did not. The log does not name steps, but equal steps strike in
-     * their order. If it has a fault that fits no step, all count as begun at zero.
+     * Returns when each step began, or {@link #NEVER} for one that did not. The log does not name steps, but equal
+     * steps strike in their order. If it has a fault that fits no step, all count as begun at zero.
      */
     List<Long> starts(Plan plan) {
         List<FaultSpan> struck = faults.stream().filter(Onset::struck).toList();
@@ -143,12 +143,14 @@ record Onset(long nanos, long writeNanos, long harmNanos, List<FaultSpan> faults
         return result;
     }
 
-    /** How long a fault must last in a replay to cover a time that was recorded. */
+    /** Returns how long a fault must last in a replay to cover a time that was recorded. */
     static Duration enoughFor(Duration recorded) {
         return Candidate.rounded(withSlack(recorded).plus(MARGIN));
     }
 
-    /** A replay may be a quarter slower than the recorded run. */
+    /**
+     * Returns a recorded time with room for a slower replay. A replay may be a quarter slower than the recorded run.
+     */
     static Duration withSlack(Duration recorded) {
         return recorded.plus(recorded.dividedBy(4));
     }
@@ -157,7 +159,7 @@ record Onset(long nanos, long writeNanos, long harmNanos, List<FaultSpan> faults
         return follows(startNanos) && startNanos - NEAR_NANOS <= writeNanos;
     }
 
-    /** The faults that were active at or just before the violation, or around the write that it contradicts. */
+    /** Returns the faults that were active at or just before the violation, or around the write that it contradicts. */
     List<String> nearest() {
         List<FaultSpan> before = faults.stream()
                 .filter(fault -> fault.tookEffect() && follows(fault.fromNanos()))

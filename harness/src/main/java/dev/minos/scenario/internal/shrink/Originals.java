@@ -87,7 +87,7 @@ record Originals(
                 known);
     }
 
-    /** The faults that began before the violation, in a run that lasts a little beyond it. */
+    /** Returns the faults that began before the violation, in a run that lasts a little beyond it. */
     private static Candidate upTo(Onset onset, Candidate all, List<Long> starts, long phaseNanos) {
         Candidate kept = all.keeping(position -> onset.follows(starts.get(position)));
         if (kept.size() == all.size() || kept.endsWithPlan() || onset.nanos() == Onset.NEVER) {
@@ -103,7 +103,7 @@ record Originals(
                 && faults.plan().steps().stream().noneMatch(Widening::delaysLinks);
     }
 
-    /** See {@link Forms#lastResorts}. */
+    /** Returns the candidates for {@link Forms#lastResorts}. */
     private static List<Candidate> lastResorts(RunDirectory run, Candidate atRecordedNodes, Candidate tried)
             throws IOException {
         return Stream.of(atRecordedNodes, after(EarlierEpisodes.read(run.path()), atRecordedNodes))
@@ -113,7 +113,10 @@ record Originals(
                 .toList();
     }
 
-    /** A stop at the first violation would skip the later faults and final reads that a complete run failed in. */
+    /**
+     * Returns the replay, which stops at a violation only if the recorded run did. A stop at the first violation would
+     * skip the later faults and final reads that a complete run failed in.
+     */
     private static Scenario stoppingAsRecorded(Scenario replay, RecordedRun run) throws IOException {
         OnlineResult.Stop stop = run.verdict().recorded().online().stop();
         return stop != null && stop.nanos() <= run.info().endedNanos()
@@ -121,7 +124,10 @@ record Originals(
                 : ScenarioBuilder.of(replay, draft -> draft.stopAt = Set.of());
     }
 
-    /** Rounds age a fresh cluster too, although more slowly than {@link Widening#EARLIER_WRITES}, which needs a replay. */
+    /**
+     * Returns the faults in rounds, for a run that has not been replayed. Rounds age a fresh cluster too, although more
+     * slowly than {@link Widening#EARLIER_WRITES}, which needs a replay.
+     */
     private static Candidate inUntriedRounds(Candidate faults, Duration took) {
         return faults.inRounds(Repeating.untriedRounds(faults, Collections.max(List.of(took, faults.leastTime()))));
     }
@@ -131,7 +137,7 @@ record Originals(
         return new Candidate(scenario.plan(), tail.isNegative() ? Duration.ZERO : tail).inRounds(scenario.rounds());
     }
 
-    /** One plan with the faults of the latest episodes, and then these. */
+    /** Returns one plan with the faults of the latest episodes, and then those of {@code last}. */
     static Candidate after(List<Scenario> earlier, Candidate last) {
         Plan all = last.plan();
         Duration before = Duration.ZERO;
@@ -148,7 +154,7 @@ record Originals(
         return last.with(all, all.isAdaptive() && !last.plan().isAdaptive() ? Duration.ZERO : last.tail());
     }
 
-    /** How much longer than its least length a plan may take. */
+    /** Returns how much longer than its least length a plan may take. */
     static Duration waits(Plan plan) {
         return plan.steps().stream()
                 .flatMap(step -> Stream.of(
@@ -158,7 +164,7 @@ record Originals(
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** The run's scenario with other faults. */
+    /** Returns the run's scenario with other faults. */
     Scenario with(String name, Candidate candidate) {
         Timing timing = scenario.timing();
         Duration time =

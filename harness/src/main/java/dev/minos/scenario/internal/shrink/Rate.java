@@ -21,12 +21,15 @@ public record Rate(int failed, int otherwise, int replays) {
     private static final double RISK = 0.05;
     private static final double PRECISION = 1e-12;
 
-    /** A run that was interrupted, or that the testbed could not make, says nothing about a failure. */
+    /**
+     * Returns whether a run counts as a replay. A run that was interrupted, or that the testbed could not make, says
+     * nothing about a failure.
+     */
     public static boolean counts(RunVerdict run) {
         return run.cause() != Cause.INTERRUPTED && run.conclusion() != Conclusion.FAILED;
     }
 
-    /** Such as {@code reproduced in 2 of 3 replays}. */
+    /** Describes the rate, such as {@code reproduced in 2 of 3 replays}. */
     public String text() {
         if (replays == 0) {
             return "not replayed";
@@ -38,16 +41,16 @@ public record Rate(int failed, int otherwise, int replays) {
     }
 
     /**
-     * So many replays of an unchanged store pass by luck in at most 5 % of all attempts, even if it fails as rarely as
-     * {@link #lowerBound} allows. Requires a failure.
+     * Returns the number of replays that an unchanged store passes by luck in at most 5 % of all attempts, even if it
+     * fails as rarely as {@link #lowerBound} allows. At least one replay must have failed.
      */
     public int passesNeeded() {
         return (int) Math.ceil(Math.log(RISK) / Math.log1p(-lowerBound()));
     }
 
     /**
-     * The one-sided 95 % confidence bound of Clopper and Pearson: the chance of a failure at which so many failures, or
-     * more, have a probability of 5 %.
+     * Returns the one-sided 95 % confidence bound of Clopper and Pearson: the chance of a failure at which so many
+     * failures, or more, have a probability of 5 %.
      */
     double lowerBound() {
         double low = 0;
@@ -63,7 +66,9 @@ public record Rate(int failed, int otherwise, int replays) {
         return low;
     }
 
-    /** The binomial probability of fewer failures. The terms are logarithms, since the first ones may underflow. */
+    /**
+     * Returns the binomial probability of fewer failures. The terms are logarithms, since the first ones may underflow.
+     */
     private double fewerFailures(double chance) {
         double sum = 0;
         double term = replays * Math.log1p(-chance);
@@ -74,7 +79,7 @@ public record Rate(int failed, int otherwise, int replays) {
         return sum;
     }
 
-    /** How many passes confirm a fix, as a sentence. Requires a failure. */
+    /** Returns how many passes confirm a fix, as a sentence. At least one replay must have failed. */
     public String advice() {
         return String.format(
                 Locale.ROOT,
@@ -86,7 +91,7 @@ public record Rate(int failed, int otherwise, int replays) {
                 passesNeeded() == 1 ? "replay" : "replays");
     }
 
-    /** The chance that the next replay fails; one half if there was none. */
+    /** Returns the chance that the next replay fails, which is one half if there was no replay yet. */
     double estimate() {
         return (failed + 0.5) / (replays + 1);
     }

@@ -44,14 +44,14 @@ import java.util.stream.Stream;
  */
 public record Replay(
         Scenario scenario, boolean unbroken, long seed, boolean packets, Map<String, String> verdicts, String outcome) {
-    /** Which bytes of which file are damaged. */
+    /** The seed in the line of a fault, which decides which bytes of which file are damaged. */
     private static final Pattern SEED = Pattern.compile(" seed -?\\d+$");
 
     public Replay {
         verdicts = Map.copyOf(verdicts);
     }
 
-    /** Whether this is the directory of one run (that of a suite holds several). */
+    /** Returns whether the directory is that of one run (that of a suite holds several). */
     public static boolean isRun(Path directory) {
         return Files.exists(directory.resolve("scenario.yaml")) && Files.exists(directory.resolve("faults.jsonl"));
     }
@@ -85,7 +85,10 @@ public record Replay(
                         : "");
     }
 
-    /** A plan has no conditions. The failover for which steps were held becomes one of the whole replay. */
+    /**
+     * Returns the scenario with the failover that its steps asked for. A plan has no conditions. The failover for which
+     * steps were held becomes one of the whole replay.
+     */
     private static Scenario withFailoverOfSteps(Scenario scenario, RunVerdict stored) {
         Condition failover = new Condition(Condition.Kind.FAILOVER, 1);
 
@@ -100,12 +103,15 @@ public record Replay(
                                 .toList());
     }
 
-    /** How long its clients were at work; zero when the run never came to its end. */
+    /** Returns how long the run's clients were at work, or zero if the run never came to its end. */
     private static Duration ended(long endedNanos, Duration begun) {
         return endedNanos == 0 ? Duration.ZERO : Duration.ofNanos(endedNanos).minus(begun);
     }
 
-    /** How long it went on after the last fault: a run that ends when something has been seen may have ended sooner. */
+    /**
+     * Returns how long the run went on after the last fault. A run that ends when something has been seen may have
+     * ended sooner than planned.
+     */
     private static Duration after(Scenario scenario, Plan plan, Duration atWork) {
         boolean endsEarly = scenario.until() != null
                 || plan.isAdaptive()
@@ -119,8 +125,9 @@ public record Replay(
     }
 
     /**
-     * What was drawn stays as it was drawn. What was aimed at a role is aimed at whoever plays it now: nobody decides which
-     * node is elected, and cutting off a node that does not lead this time would be another fault.
+     * Returns the line with which a fault is replayed. What was drawn stays as it was drawn. A fault that was aimed at
+     * a role is aimed at the node that has the role now: nobody decides which node is elected, and cutting off a node
+     * that does not lead this time would be another fault.
      */
     private static String again(String intent, String realised) {
         if (!Targets.dependOnALeader(Fault.parse(intent)) && Alias.in(intent).isEmpty()) {
@@ -130,7 +137,7 @@ public record Replay(
         return drawn.find() && !SEED.matcher(intent).find() ? intent + drawn.group() : intent;
     }
 
-    /** The suite that replays it this many times. */
+    /** Returns the suite that replays the run this many times. */
     public Suite times(int number) {
         List<Scenario> again = new ArrayList<>();
         for (int i = 1; i <= number; i++) {
@@ -141,8 +148,8 @@ public record Replay(
     }
 
     /**
-     * How often each mode got the same verdict as in the run, a line for each; and the whole run, if it was not as
-     * expected. A mode of which nothing is expected has no line, since a fixed store may still violate it.
+     * Returns how often each mode got the same verdict as in the run, a line for each; and the whole run, if it was not
+     * as expected. A mode of which nothing is expected has no line, since a fixed store may still violate it.
      */
     public List<String> compared(List<RunResult> results) {
         List<String> lines = new ArrayList<>();

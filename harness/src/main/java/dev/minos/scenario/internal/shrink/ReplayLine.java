@@ -20,7 +20,7 @@ public final class ReplayLine {
     private ReplayLine() {}
 
     /**
-     * Relative paths stay relative.
+     * Returns the command for the system of a recorded run. Relative paths stay relative.
      *
      * @param run the directory of a run, or any other with its {@code run.json} and its description of the system. The
      *     command refers to the files in it
@@ -29,7 +29,7 @@ public final class ReplayLine {
         return on(null, scenarioFile, new RunDirectory(run));
     }
 
-    /** The same on another system, unless that is null. */
+    /** Returns the command for another system, or for that of the run if {@code system} is null. */
     public static String on(@Nullable String system, Path scenarioFile, RunDirectory run) throws IOException {
         return of(scenarioFile, run, system, System.getenv(CLASS_PATH));
     }
@@ -57,12 +57,12 @@ public final class ReplayLine {
         return environment(classPath) + words.stream().map(ReplayLine::quoted).collect(Collectors.joining(" "));
     }
 
-    /** Any command that takes a run, such as {@code minos shrink RUN}. */
+    /** Returns the line of any command that takes a run, such as {@code minos shrink RUN}. */
     public static String command(String name, Path run) {
         return environment(System.getenv(CLASS_PATH)) + "minos " + name + " " + word(run);
     }
 
-    /** The path as one argument in a shell. */
+    /** Returns the path as one argument in a shell. */
     public static String word(Path file) {
         return quoted(path(file));
     }
@@ -71,7 +71,10 @@ public final class ReplayLine {
         return classPath == null || classPath.isEmpty() ? "" : CLASS_PATH + "=" + quoted(classPath) + " ";
     }
 
-    /** The command would take a leading dash for an option, and a leading at sign for a file of arguments. */
+    /**
+     * Returns a path that is safe as an argument. The command would take a leading dash for an option, and a leading at
+     * sign for a file of arguments.
+     */
     private static String path(Path file) {
         String text = file.toString();
         return text.startsWith("-") || text.startsWith("@") ? "./" + text : text;

@@ -85,7 +85,7 @@ public final class Reproducer {
         return new Reproducer(Originals.of(new RecordedRun(run), kind, hasLeader, mayDelay), Sought.of(kind), place);
     }
 
-    /** The run up to its violation, not yet replayed. */
+    /** Returns the run up to its violation, not yet replayed. */
     public Reproduction original() {
         return new Reproduction(
                 scenario(originals.scenario().name(), originals.withOtherWorkloads(originals.untried())),
@@ -96,7 +96,7 @@ public final class Reproducer {
                 null);
     }
 
-    /** The faults that were active at or just before the violation, a line each. */
+    /** Returns the faults that were active at or just before the violation, a line each. */
     public List<String> nearest() {
         return originals.nearest();
     }
@@ -110,7 +110,7 @@ public final class Reproducer {
     }
 
     /**
-     * A scenario that reproduces the failure often; at worst the original, with a rate of zero.
+     * Returns a scenario that reproduces the failure often; at worst the original, with a rate of zero.
      *
      * @throws IOException if not even one run could be made
      */
@@ -118,7 +118,7 @@ public final class Reproducer {
         return within(budget, 0, originals.scenario().name());
     }
 
-    /** The same, but as small as the budget allows. */
+    /** Returns a scenario that reproduces the failure, like {@link #confirm}, but as small as the budget allows. */
     public Reproduction shrink(Budget budget) throws IOException, InterruptedException {
         return within(budget, budget.candidates(), originals.scenario().name() + "-shrunk");
     }

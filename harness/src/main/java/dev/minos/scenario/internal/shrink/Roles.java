@@ -32,8 +32,9 @@ record Roles(Timeline timeline, long phaseNanos) {
     }
 
     /**
-     * A fault of the one node that led at its time targets {@code leader}. Other names become {@code first-leader} and
-     * {@code follower-N}, which keeps different nodes different. Without a leader the plan stays as it is.
+     * Returns the plan with roles in place of names. A fault of the one node that led at its time targets
+     * {@code leader}. Other names become {@code first-leader} and {@code follower-N}, which keeps different nodes
+     * different. Without a leader the plan stays as it is.
      *
      * @param starts when the steps struck, as far as that is known, since those of an adaptive plan do not say it
      */

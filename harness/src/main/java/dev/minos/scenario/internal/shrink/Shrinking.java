@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * Makes the reproduction of a failure: {@link Repeating} makes it likely, {@link Reduction} makes it small, and replays
- * on fresh clusters confirm it. Belongs to one thread and is used once.
+ * on fresh clusters confirm it. An instance belongs to one thread and is used once.
  *
  * <p>The reduction believes a single failure on a warm cluster, whose runs are not independent, since it keeps its
  * leader. A result that misses a replay therefore gets more rounds, and then gives way to the next larger one.
@@ -22,7 +22,7 @@ final class Shrinking {
     private final Repeating repeating;
     private final int replays;
     private final int mostCandidates;
-    /** Those whose faults have failed at least once, the smallest last. */
+    /** The candidates whose faults have failed at least once, the smallest last. */
     private final List<Candidate> failing = new ArrayList<>();
 
     private int candidates;
@@ -40,7 +40,7 @@ final class Shrinking {
         this.mostCandidates = mostCandidates;
     }
 
-    /** Whether a run without any fault has shown the failure. */
+    /** Returns whether a run without any fault has shown the failure. */
     boolean failsWithoutFaults() {
         return known().anyMatch(candidate -> candidate.size() == 0);
     }
@@ -64,7 +64,7 @@ final class Shrinking {
         return new Result(best, runs.rate(best), false, isReproduced);
     }
 
-    /** A trial that passes runs all its rounds, so it gets only half of them. */
+    /** Makes a candidate smaller. A trial that passes runs all its rounds, so it gets only half of them. */
     private void reduce(Candidate start, int suspects) throws IOException, InterruptedException, Trials.Stopped {
         Reduction reduction = new Reduction(start, repeating.round(start), candidate -> {
             isCutShort = candidates++ >= mostCandidates || trials.isLate();
@@ -95,7 +95,7 @@ final class Shrinking {
         }
     }
 
-    /** The smallest candidate that fails in every replay, or else the one that fails most often. */
+    /** Returns the smallest candidate that fails in every replay, or else the one that fails most often. */
     private Candidate confirmed(Forms forms) throws IOException, InterruptedException, Trials.Stopped {
         Candidate smallest = failing.get(failing.size() - 1);
         if (runs.alwaysFails(smallest, replays)) {
@@ -115,14 +115,17 @@ final class Shrinking {
         return best;
     }
 
-    /** Those that have failed in a trial or a replay. */
+    /** Returns the candidates that have failed in a trial or a replay. */
     private Stream<Candidate> known() {
         return Stream.concat(
                 failing.stream(),
                 runs.tried().stream().filter(one -> runs.rate(one).failed() > 0));
     }
 
-    /** The likeliest to fail again, and of equals the smallest. The trials before the margin of rounds count only as a last resort. */
+    /**
+     * Returns the candidate that is likeliest to fail again, and the smallest among equals. The trials before the
+     * margin of rounds count only as a last resort.
+     */
     private Candidate bestSoFar() {
         boolean areRefuted =
                 failing.stream().map(runs::rate).allMatch(rate -> rate.failed() == 0 && rate.replays() > 0);

@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 public record Sought(
         Set<String> modes, boolean isWrongData, @Nullable String symptom, Criterion criterion) {
 
-    /** Whether a run shows it. */
+    /** Decides whether a run shows the failure. */
     public interface Criterion {
         boolean isMetBy(RunResult result) throws IOException;
     }
 
-    /** A failure of this kind, with or without others beside it. */
+    /** Returns the search for a failure of this kind, with or without others beside it. */
     public static Sought of(FailureKind kind) {
         // A run that stopped at the first stale read of the mode would never reach its bound.
         String mode = kind.category() == FailureKind.Category.STALENESS_BOUND ? null : kind.mode();
@@ -41,8 +41,8 @@ public record Sought(
     }
 
     /**
-     * The scenario that shows only this failure, and so passes once the bug is fixed: it requires no other violation and
-     * no log lines. If the scenario stops at violations, it stops only at this one.
+     * Returns the scenario that shows only this failure, and so passes once the bug is fixed: it requires no other
+     * violation and no log lines. If the scenario stops at violations, it stops only at this one.
      */
     public Scenario only(Scenario scenario) {
         Map<String, Expectation> relaxed = new LinkedHashMap<>(scenario.expectations());

@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes crash reports from the log and the exit of one process. Immutable.
+ * Makes crash reports from the log and the exit of one process. Instances are immutable.
  *
- * <p>A user who accepts a report accepts every later one that looks alike. So where the log leaves a doubt, the reader makes
- * two reports instead of one, and puts more into a report instead of less. Only a report that the table has understood is
- * reduced to its message and top frames; any other keeps its {@link Passage}.
+ * <p>A user who accepts a report accepts every later one that looks alike. So where the log leaves a doubt, the reader
+ * makes two reports instead of one, and puts more into a report instead of less. Only a report that the table has
+ * understood is reduced to its message and top frames; any other keeps its {@link Passage}.
  */
 public final class CrashReader {
     /** A report has at most so many lines. A JVM prints up to 1,024 frames. */
@@ -24,7 +24,7 @@ public final class CrashReader {
     /** A process may log so many ordinary lines between a crash and its exit. */
     private static final int SHUTDOWN_LINES = 50;
 
-    /** Only an exception that reached the top has such a frame. */
+    /** The frame of the main program. Only an exception that reached the top has such a frame. */
     private static final Pattern MAIN_PROGRAM = Pattern.compile("<(module|main)>'?$");
 
     private final List<String> log;
@@ -50,7 +50,10 @@ public final class CrashReader {
         }
     }
 
-    /** The report that begins at this line, with the lines before it if it does not give the whole reason itself. */
+    /**
+     * Returns the report that begins at this line, with the lines before it if it does not give the whole reason
+     * itself.
+     */
     private CrashReport reportAt(int index) {
         StackTrace trace = traceAt(index);
         CrashReport report = trace.report();
@@ -74,7 +77,10 @@ public final class CrashReader {
         return indexes.stream().map(log::get).toList();
     }
 
-    /** A shell or a parent process may repeat the signal of the previous crash. Returns the end of the report. */
+    /**
+     * Adds a report, and returns its end. A shell or a parent process may repeat the signal of the previous crash,
+     * which then only extends that crash.
+     */
     private int add(CrashReport report) {
         Optional<CrashReport> repeated = Signal.namedIn(report.headline())
                 .filter(signal -> report.frames().isEmpty() && report.after().isEmpty())
@@ -96,12 +102,12 @@ public final class CrashReader {
         return report.to();
     }
 
-    /** Whether the line is more than a frame, a signal, a heading or a farewell. */
+    /** Returns whether the line is more than a frame, a signal, a heading or a farewell. */
     public static boolean givesReason(String line) {
         return Passage.givesReason(line);
     }
 
-    /** Whether the log ends with such a line, apart from its stack trace, routine lines and a farewell. */
+    /** Returns whether the log ends with such a line, apart from its stack trace, routine lines and a farewell. */
     public boolean endsWith(Predicate<String> reason) {
         for (int i = log.size() - 1; i >= 0; i--) {
             String line = log.get(i);
@@ -117,17 +123,20 @@ public final class CrashReader {
         return false;
     }
 
-    /** The crashes that crash lines announce, whether or not the process survived them. */
+    /** Returns the crashes that crash lines announce, whether or not the process survived them. */
     public List<CrashReport> logged() {
         return List.copyOf(logged);
     }
 
-    /** The crash with which the process ended. It is one of {@link #logged} if that explains the exit. */
+    /** Returns the crash with which the process ended. It is one of {@link #logged} if that explains the exit. */
     public CrashReport ofExit(int code) {
         return explaining(code, log.size()).orElseGet(() -> unannounced(code));
     }
 
-    /** The stack trace with which the log ends, or which reached the main program just before, as an uncaught exception does. */
+    /**
+     * Returns the stack trace with which the log ends, or which reached the main program just before, as an uncaught
+     * exception does.
+     */
     public Optional<CrashReport> closingTrace() {
         return lastTrace()
                 .filter(trace -> linesAfter(trace) == 0
@@ -158,7 +167,7 @@ public final class CrashReader {
         return isLast && isFatal && fits(code, last) ? Optional.of(last) : Optional.empty();
     }
 
-    /** Whether the lines after a crash are its dump of threads or statistics. */
+    /** Returns whether the lines after a crash are its dump of threads or statistics. */
     private boolean endsDump(CrashReport crash, int code, List<Integer> words) {
         TraceFormat format = traceAt(crash.from()).format();
         if (format == null || !format.dumpsState()) {
@@ -168,13 +177,19 @@ public final class CrashReader {
         return format.exitsAfterDump(code, wentOn);
     }
 
-    /** Whether the process went on after a trace, as it does after a failed connection that it logged as a warning. */
+    /**
+     * Returns whether the process went on after a trace, as it does after a failed connection that it logged as a
+     * warning.
+     */
     private boolean wasHandled(CrashReport trace) {
         boolean isRetry = trace.from() > 0 && LastWords.isRoutine(log.get(trace.from() - 1)) && trace.mayBeGivingUp();
         return linesAfter(trace) > (isRetry ? 0 : LastWords.REACH);
     }
 
-    /** An accident has nothing to do with words that do not name its signal. */
+    /**
+     * Returns whether a report can explain the exit code. An accidental signal has nothing to do with words that do not
+     * name it.
+     */
     private static boolean fits(int code, CrashReport report) {
         Optional<Signal> signal = Signal.ofExit(code).filter(Signal::isAccident);
         return signal.isEmpty() || signal.equals(Signal.namedIn(report.message()));
@@ -227,7 +242,10 @@ public final class CrashReader {
         return start < 0 ? logged.stream().reduce((earlier, later) -> later) : Optional.of(reportAt(start));
     }
 
-    /** A message may have several lines, and frames without a name may follow it. Ruby prints it in the first frame. */
+    /**
+     * Returns the index of the message that belongs to a frame. A message may have several lines, and frames without a
+     * name may follow it. Ruby prints it in the first frame.
+     */
     private int messageBefore(int frame, int first) {
         if (StackTrace.isIndented(log.get(frame))) {
             for (int i = frame - 1; i >= Math.max(first, frame - StackTrace.LEAD); i--) {

@@ -64,7 +64,7 @@ public record CrashReport(
         return new CrashReport(exit, lines, headline, after, frames, from, to, standsAlone);
     }
 
-    /** All that the process said, as it was logged; empty if it said nothing. */
+    /** Returns all that the process said, as it was logged. The result is empty if it said nothing. */
     public String message() {
         return joined(String::strip);
     }
@@ -108,7 +108,7 @@ public record CrashReport(
         return OFFSET.matcher(GENERATED.matcher(identity).replaceAll("")).replaceAll("?");
     }
 
-    /** Whether it has frames, or a crash line or fatal error with a message of the store's own. */
+    /** Returns whether the report has frames, or a crash line or fatal error with a message of the store's own. */
     public boolean isSpecific() {
         if (isOnlySignal()) {
             return before.stream().anyMatch(line -> Passage.isFatal(line) && Passage.givesReason(line));
@@ -119,12 +119,15 @@ public record CrashReport(
                         && !BANNER.matcher(Masking.of(headline)).find());
     }
 
-    /** Whether nothing is known of it but an exit code, a signal or a sanitizer's kind of error. */
+    /** Returns whether nothing is known of the crash but an exit code, a signal or a sanitizer's kind of error. */
     public boolean isCodeOnly() {
         return before.isEmpty() && isOnlySignal();
     }
 
-    /** Without the name of its function, a crash cannot be told from others under the same callers. */
+    /**
+     * Returns whether the report names at most a signal or a sanitizer's error. Without the name of its function, a
+     * crash cannot be told from others under the same callers.
+     */
     private boolean isOnlySignal() {
         return (frames.isEmpty() || OFFSET.matcher(frames.get(0)).find())
                 && (headline.isEmpty()
@@ -132,7 +135,7 @@ public record CrashReport(
                         || SANITIZER.matcher(headline).find());
     }
 
-    /** Whether the process may have given up on its peers: it says so, or nothing at all. */
+    /** Returns whether the process may have given up on its peers: it says so, or nothing at all. */
     public boolean mayBeGivingUp() {
         return (headline.isEmpty() && frames.isEmpty())
                 || (LastWords.isAboutPeers(Masking.of(headline))

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Undoes what other threads have written into a stack trace. Python writes a traceback line by line, and the JVM writes the name
- * of a thread apart from its exception, so threads that crash together mix their reports. Lines are emptied instead of removed,
- * so that each keeps its position. Belongs to one thread.
+ * Undoes what other threads have written into a stack trace. Python writes a traceback line by line, and the JVM writes
+ * the name of a thread apart from its exception, so threads that crash together mix their reports. Lines are emptied
+ * instead of removed, so that each keeps its position. An instance belongs to one thread.
  */
 public final class Interleaving {
     private static final String TRACEBACK = StackTrace.TRACEBACK + ":";

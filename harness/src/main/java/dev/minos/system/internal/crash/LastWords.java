@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * failure, so the errors before it count too. A line too many can only make a known crash look new.
  */
 final class LastWords {
-    /** So many lines are examined, apart from indented ones. */
+    /** The number of lines that are examined, apart from indented ones. */
     static final int REACH = 12;
 
     private static final Pattern ERROR = Pattern.compile("(?i)error|exception|fatal|panic|assert|abort|corrupt|checksum"
@@ -54,7 +54,7 @@ final class LastWords {
         return CONNECTIONS.matcher(text).find();
     }
 
-    /** The indexes of those lines, in order. Lines before {@code first} are left out. */
+    /** Returns the indexes of the last words, in order. Lines before {@code first} are left out. */
     static List<Integer> of(List<String> log, int first) {
         List<Integer> words = new ArrayList<>();
         List<Integer> between = new ArrayList<>();
@@ -82,13 +82,16 @@ final class LastWords {
         return words;
     }
 
-    /** Under faults, a node complains of its peers all the time, so that counts only as the last error. */
+    /**
+     * Returns whether a line is an error that may explain the exit. Under faults, a node complains of its peers all the
+     * time, so that counts only as the last error.
+     */
     private static boolean isError(List<String> log, int index, List<Integer> later) {
         String line = log.get(index);
         return isError(line) && (later.isEmpty() || !(isAboutPeers(line) || isRepeated(log, index)));
     }
 
-    /** Whether the line may belong to the stack trace of a runtime that is not in the table. */
+    /** Returns whether the line may belong to the stack trace of a runtime that is not in the table. */
     private static boolean isOfTrace(List<String> log, int index) {
         String line = log.get(index);
         return !hasTime(line)
@@ -100,7 +103,7 @@ final class LastWords {
         return SERVING.matcher(log.get(index)).find() || isRepeated(log, index);
     }
 
-    /** The process has survived such a line before. */
+    /** Returns whether the process has survived such a line before. */
     private static boolean isRepeated(List<String> log, int index) {
         String masked = Masking.of(log.get(index));
         return log.subList(Math.max(0, index - 10 * REACH), index).stream()

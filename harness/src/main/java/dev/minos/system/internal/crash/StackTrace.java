@@ -13,11 +13,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the message that begins at a line of a log, with its frames and causes. Belongs to one thread. */
+/** Reads the message that begins at a line of a log, with its frames and causes. An instance belongs to one thread. */
 final class StackTrace {
     static final int TOP_FRAMES = 4;
 
-    /** So many lines may precede the first frame. A native program prints its advice and its state first. */
+    /** The most lines that may precede the first frame. A native program prints its advice and its state first. */
     static final int LEAD = 10;
 
     private static final int NATIVE_LEAD = 60;
@@ -181,20 +181,23 @@ final class StackTrace {
                 && messages.stream().noneMatch(message -> message.contains(value));
     }
 
-    /** Ruby prints the source, suggestions and further lines of the message between its first two frames. */
+    /**
+     * Returns whether a line belongs to Ruby's message. Ruby prints the source, suggestions and further lines of the
+     * message between its first two frames.
+     */
     private boolean isRubyMessage(int index) {
         return log.subList(index, Math.min(log.size(), index + LEAD)).stream()
                 .takeWhile(line -> !CAUSE.matcher(line).find())
                 .anyMatch(line -> line.startsWith("\tfrom "));
     }
 
-    /** Null if it has no frames. */
+    /** Returns the format of the frames, or null if the trace has none. */
     @Nullable
     TraceFormat format() {
         return format;
     }
 
-    /** Whether it has frames of a known form, but begins in a way that their runtime does not. */
+    /** Returns whether the trace has frames of a known form, but begins in a way that their runtime does not. */
     boolean isForeign() {
         String first = log.get(from);
         if (format == null || format.announces(first) || (isAnnounced && format.isOfHandler())) {
@@ -233,7 +236,9 @@ final class StackTrace {
                 "", List.of(), headline, isExplained ? List.of() : unread(), frames, from, to, standsAlone);
     }
 
-    /** The lines after the first that the table does not explain. Without frames, the ordinary log ends them. */
+    /**
+     * Returns the lines after the first that the table does not explain. Without frames, the ordinary log ends them.
+     */
     private List<String> unread() {
         List<String> lines = new ArrayList<>();
         boolean isOneLine = TraceFormat.SANITIZER.announces(log.get(from))
@@ -258,7 +263,10 @@ final class StackTrace {
         return lines;
     }
 
-    /** A signal handler stands above a frame of the C library. Its name must not pass for that of the crashed function. */
+    /**
+     * Returns the frames without the signal handler, if the crashed function has no name. A signal handler stands above
+     * a frame of the C library. Its name must not pass for that of the crashed function.
+     */
     private List<Frame> withoutMisleadingHandler(List<Frame> stack) {
         List<Frame> below =
                 stack.stream().dropWhile(Frame::isOwn).filter(Frame::isOwn).toList();
@@ -269,7 +277,7 @@ final class StackTrace {
         return isNameless ? below : stack;
     }
 
-    /** If a library may fill the top frames, its caller is added. */
+    /** Returns the names of the top frames. If a library may fill the top frames, its caller is added. */
     private static List<String> top(List<Frame> stack, int most) {
         List<Frame> own = stack.stream().filter(Frame::isOwn).toList();
         Stream<String> top = IntStream.range(0, own.size())

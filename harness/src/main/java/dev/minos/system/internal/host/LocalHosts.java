@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /** This machine; with a network of packets each node has a loopback of its own. */
 public final class LocalHosts implements NodeHosts {
-    /** In a node's directory: where its simulated disk keeps the durable data. */
+    /** The entry of a node's directory in which its simulated disk keeps the durable data. */
     public static final String DISK = "disk";
 
-    /** In a node's directory: the file that sets its clock. */
+    /** The file in a node's directory that sets its clock. */
     public static final String CLOCK = "clock";
 
     private final Path directory;
@@ -54,7 +54,7 @@ public final class LocalHosts implements NodeHosts {
         return memory;
     }
 
-    /** See {@link ProcessGuard#unhook}. */
+    /** Calls {@link ProcessGuard#unhook} on the guard of the nodes. */
     public void unhook() {
         guard.unhook();
     }
@@ -89,7 +89,10 @@ public final class LocalHosts implements NodeHosts {
         return VolatileDisk.over(home(node).resolve("data"), home(node).resolve(DISK), seed);
     }
 
-    /** A socket that is made in the node's namespace stands there, whoever uses it. */
+    /**
+     * Returns a route to an address in the node's namespace. A socket that is made in the namespace stays there,
+     * whoever uses it.
+     */
     @Override
     public SocketRoute inside(String node, InetSocketAddress address) {
         NamespaceNetwork packets = network;
@@ -106,7 +109,7 @@ public final class LocalHosts implements NodeHosts {
             public Socket newSocket() throws IOException {
                 return packets.call(node, () -> {
                     Socket socket = new Socket();
-                    // Not before it is bound is it one of the kernel's, and so of the namespace.
+                    // The kernel makes the socket, and so puts it in the namespace, only when it is bound.
                     socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
                     return socket;
                 });
@@ -115,8 +118,9 @@ public final class LocalHosts implements NodeHosts {
     }
 
     /**
-     * A file with a secret becomes a link to a temporary one, which the guard deletes however the testbed exits. The name of that file
-     * cannot be listed or guessed, so it may be readable by a node that runs as another user. A simulated disk has no such links.
+     * Writes a file of a node's configuration. A file with a secret becomes a link to a temporary one, which the guard
+     * deletes however the testbed exits. The name of that file cannot be listed or guessed, so it may be readable by a
+     * node that runs as another user. A simulated disk has no such links.
      */
     @Override
     public synchronized void writeConfiguration(Path file, String text, Secrets secrets) throws IOException {

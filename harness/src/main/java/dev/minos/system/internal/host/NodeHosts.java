@@ -13,40 +13,46 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The machines that the nodes of a cluster run on: this one, or others. Safe for use by many threads. */
+/** The machines that the nodes of a cluster run on: this one, or others. The class is thread-safe. */
 public interface NodeHosts extends AutoCloseable {
 
-    /** Where a node's log and data are; on another machine a path of that machine's. */
+    /** Returns the directory of a node's log and data. For a node on another machine, it is a path of that machine. */
     Path home(String node);
 
-    /** A node's process, not yet started. {@code onExit} hears of each of its ends. */
+    /** Returns a node's process, not yet started. {@code onExit} is called at each of its exits. */
     NodeProcess process(NodeProcess.Spec spec, Consumer<NodeProcess.Exit> onExit);
 
-    /** Null if the nodes use that of their machine. */
+    /** Returns the nodes' own shared memory, or null if they use that of their machine. */
     default @Nullable SharedMemory sharedMemory() {
         return null;
     }
 
-    /** What starts a node of Minos there; null where this testbed's own JVM and classes do. */
+    /**
+     * Returns the command that starts a Minos node on the node's host, or null where this testbed's own JVM and classes
+     * are used.
+     */
     default @Nullable List<String> program(String node) {
         return null;
     }
 
-    /** Why a node's process could not be given a clock to fake there, and what would help; null when it could. */
+    /** Returns why a node's process cannot get a fake clock on its host, and what would help, or null if it can. */
     @Nullable
     String clockObstacle(String node) throws IOException;
 
-    /** A clock for a node's process, which is right. */
+    /** Returns a fake clock for a node's process, which shows the right time at first. */
     FakeClock clock(String node) throws IOException;
 
-    /** Why a node's directory could not lie on a disk that can fail there, and what would help; null when it could. */
+    /** Returns why a node's directory cannot lie on a disk that can fail, and what would help, or null if it can. */
     @Nullable
     String diskObstacle(String node) throws IOException;
 
-    /** A disk that can fail under {@code data} in the node's home, which must exist; the seed decides which requests fail. */
+    /**
+     * Returns a disk that can fail under {@code data} in the node's home, which must exist; the seed decides which
+     * requests fail.
+     */
     Disk disk(String node, long seed) throws IOException;
 
-    /** The way to what a node has opened on the loopback of its own machine. */
+    /** Returns the route to an address that a node has opened on the loopback of its own machine. */
     SocketRoute inside(String node, InetSocketAddress address) throws IOException;
 
     /** Brings the nodes' logs into a directory of this machine, where they are not there already. */
@@ -57,7 +63,7 @@ public interface NodeHosts extends AutoCloseable {
         Files.writeString(file, text);
     }
 
-    /** Why nothing is known any more of what happens there; null as long as something is. */
+    /** Returns why nothing more is known of what happens on the hosts, or null as long as something is. */
     default @Nullable String loss() {
         return null;
     }

@@ -68,7 +68,7 @@ public final class RemoteHosts implements NodeHosts {
         return host.directory() + "/" + name;
     }
 
-    /** The network between these hosts. */
+    /** Returns the network between these hosts. */
     public Network network(int port) throws IOException {
         return RemoteNetwork.open(connections, port);
     }

@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The passwords and tokens of a system file or a Compose project: how they are recognized and masked. Immutable. */
+/**
+ * The passwords and tokens of a system file or a Compose project: how they are recognized and masked. Instances are
+ * immutable.
+ */
 public final class Secrets {
     public static final Secrets NONE = new Secrets(Stream.of(), List.of());
 
@@ -24,7 +27,10 @@ public final class Secrets {
             + "|host|port|user|name)|PGPASSWORD_(?!FILE)\\w+|requirepass|masterauth|primaryauth|sentinel-pass"
             + "|auth-pass \\S+|(password|identified by)(?= +['\"])|^[ \\t]*password)";
 
-    /** Its group is a password in a URL, in a rule of Redis' ACL, in an HTTP header, or after a user's name in an option. */
+    /**
+     * The pattern whose group is a password in a URL, in a rule of Redis' ACL, in an HTTP header, or after a user's
+     * name in an option.
+     */
     public static final String INLINE = "(?:://[^\\s:/@]*:(?=[^\\s/@$]+@)|\\buser \\S+ on .*?>(?!/)|\\bBearer "
             + "|(?:--user[ =]| -u |\\buser add )\\W?\\w+:(?!\\d+\\s))([^\\s@\"']+)";
 
@@ -81,7 +87,10 @@ public final class Secrets {
         return configFiles;
     }
 
-    /** A quick test that is true of every text which any method here would change. */
+    /**
+     * Returns whether a text may contain a secret. The test is quick, and true of every text that any method here would
+     * change.
+     */
     public boolean mayBeIn(String text) {
         return secrets.stream().anyMatch(secret -> text.contains(secret.literal()))
                 && starts.matcher(text).find();
@@ -95,7 +104,7 @@ public final class Secrets {
         return mayBeIn(text) ? pattern.matcher(text).replaceAll(mask) : text;
     }
 
-    /** Has an asterisk for each character of a secret, so that positions in a log stay valid. */
+    /** Returns the text with an asterisk for each character of a secret, so that positions in a log stay valid. */
     public String blanked(String text) {
         return mayBeIn(text)
                 ? pattern.matcher(text)

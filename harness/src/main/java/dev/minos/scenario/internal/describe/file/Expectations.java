@@ -46,7 +46,7 @@ record Expectations(Map<String, Expectation> byMode, Map<String, String> levels)
         return all;
     }
 
-    /** The staleness bounds, by read mode. */
+    /** Returns the staleness bounds, by read mode. */
     static Map<String, Duration> bounds(YamlMap yaml, Workload workload) {
         if (!yaml.has(MAX_STALENESS)) {
             return Map.of();
@@ -100,7 +100,10 @@ record Expectations(Map<String, Expectation> byMode, Map<String, String> levels)
         return null;
     }
 
-    /** {@code true} means the modes of which anything is expected; else modes by name, one or a list. */
+    /**
+     * Returns the modes whose violation stops the run. The file names one mode or a list, or has {@code true} for the
+     * modes of which anything is expected.
+     */
     Set<String> stopAt(YamlMap yaml) {
         if (!yaml.has(STOP) && yaml.truth("endless")) {
             Set<String> strict = new TreeSet<>(byMode.keySet());

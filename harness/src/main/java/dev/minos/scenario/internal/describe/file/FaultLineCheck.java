@@ -22,12 +22,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the mistakes in the line of a fault. */
 public final class FaultLineCheck {
-    /** Whether a fault can ever be done may depend on who leads and on what is drawn. */
+    /**
+     * How often a fault is tried, since it may depend on who leads and on what is drawn whether the fault can ever be
+     * injected.
+     */
     private static final int TRIES = 50;
 
     private FaultLineCheck() {}
 
-    /** One sentence about why the line is no fault, or null. */
+    /** Returns one sentence about why the line is no fault, or null. */
     public static @Nullable String problem(String line) {
         String verb = FaultKind.verbOf(line);
         if (!Fault.VERBS.contains(verb)) {
@@ -41,7 +44,7 @@ public final class FaultLineCheck {
         }
     }
 
-    /** One sentence about why the line can never be done to a cluster of so many nodes, or null. */
+    /** Returns one sentence about why the line can never be done to a cluster of so many nodes, or null. */
     public static @Nullable String problem(String line, int nodes) {
         String problem = problem(line);
         if (problem != null) {
@@ -66,7 +69,7 @@ public final class FaultLineCheck {
         return "'" + line + "' cannot be applied to " + nodes + " nodes: " + reason + ".";
     }
 
-    /** One possible meaning of each alias; the seed chooses those that depend on the run. */
+    /** Returns one possible meaning of each alias; the seed chooses those that depend on the run. */
     private static Function<String, @Nullable String> standIns(List<String> nodes, String leader, long seed) {
         Map<String, String> aliases = new HashMap<>(Map.of(Alias.FIRST_LEADER, leader));
         nodes.stream()
@@ -85,7 +88,7 @@ public final class FaultLineCheck {
         return aliases::get;
     }
 
-    /** What was meant by a word that looks like no node's name. */
+    /** Returns a suggestion of what was meant by a word that looks like no node's name. */
     private static String role(String word, Fault fault) {
         if (word.matches("n\\d*")) {
             return "";

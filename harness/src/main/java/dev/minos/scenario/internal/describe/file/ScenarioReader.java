@@ -60,7 +60,7 @@ public final class ScenarioReader {
         return read(yaml, modes, false);
     }
 
-    /** The scenario of a run, whose flags may have left nodes or time out that its faults name or need. */
+    /** Returns the scenario of a run, whose flags may have left nodes or time out that its faults name or need. */
     public static Scenario readRecorded(YamlMap yaml) {
         return read(yaml, null, true);
     }
@@ -188,7 +188,10 @@ public final class ScenarioReader {
         return until;
     }
 
-    /** What is judged while a run goes on, or looks for stale reads, understands keys that hold values. */
+    /**
+     * Refuses online checks and searches for stale reads unless the workload is one of registers, since they understand
+     * only keys that hold values.
+     */
     private static void onlyOfRegisters(YamlMap yaml, Workload workload) {
         if (workload.kind().isOfRegisters()) {
             return;
@@ -239,7 +242,7 @@ public final class ScenarioReader {
         return options;
     }
 
-    /** Whether a scenario of an earlier release, without the key {@code generated}, was drawn by a search. */
+    /** Returns whether a scenario of an earlier release, without the key {@code generated}, was drawn by a search. */
     public static boolean wasGenerated(String description) {
         return description.equals("Random faults, clients and settings.");
     }

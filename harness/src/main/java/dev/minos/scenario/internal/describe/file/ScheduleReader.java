@@ -34,7 +34,10 @@ public final class ScheduleReader {
 
     private ScheduleReader() {}
 
-    /** The steps of a plan are text, and those of a schedule are maps. YAML also takes text with a colon for a map. */
+    /**
+     * Checks that the steps of a plan are text, and that those of a schedule are maps. YAML also takes text with a
+     * colon for a map.
+     */
     static void requireForms(YamlMap yaml) {
         List<Set<String>> plan = yaml.keysOfEntries("plan");
         for (int i = 0; i < plan.size(); i++) {
@@ -97,7 +100,7 @@ public final class ScheduleReader {
         return steps;
     }
 
-    /** The {@code reach} of a step or of the whole file. */
+    /** Returns the {@code reach} of a step or of the whole file. */
     static List<Condition> conditions(YamlMap yaml) {
         List<String> known =
                 Arrays.stream(Condition.Kind.values()).map(Condition.Kind::text).toList();
@@ -151,7 +154,10 @@ public final class ScheduleReader {
         return new Step.Until(until.number("writes", 1), within);
     }
 
-    /** {@code pattern}, {@code rest} and {@code hold}: how faults are drawn while the step lasts. */
+    /**
+     * Reads {@code pattern}, {@code rest} and {@code hold}, which say how faults are drawn while the step lasts.
+     * Returns null without a pattern.
+     */
     private static Step.@Nullable Drawn drawn(YamlMap step, List<String> faults, Duration time) {
         if (!step.has("pattern")) {
             for (String key : List.of("rest", "hold")) {
@@ -179,7 +185,7 @@ public final class ScheduleReader {
         return new Step.Drawn(pattern, rhythm);
     }
 
-    /** Whether the seed does not decide how many steps fit. */
+    /** Returns whether the seed does not decide how many steps fit. */
     private static boolean isEven(Schedules.Pattern pattern) {
         return pattern == Schedules.Pattern.PERIODIC || pattern == Schedules.Pattern.SWIZZLE;
     }

@@ -77,7 +77,7 @@ public record WorkloadReader(WorkloadKind kind, @Nullable List<ReadMode> modes) 
         return configured(kind, yaml.allowing(keys));
     }
 
-    /** The workload with the settings that this map gives. */
+    /** Returns the workload with the settings that this map gives. */
     public static WorkloadKind configured(WorkloadKind kind, YamlMap yaml) {
         WorkloadKind configured;
         Set<String> reported;
@@ -131,7 +131,10 @@ public record WorkloadReader(WorkloadKind kind, @Nullable List<ReadMode> modes) 
         return Double.parseDouble(text);
     }
 
-    /** {@code NAME} or {@code MODE-NAME}; both may contain dashes, and the longest name wins. */
+    /**
+     * Parses {@code NAME} or {@code MODE-NAME}, or returns null. Both parts may contain dashes, and the longest name
+     * wins.
+     */
     private @Nullable OperationKind operation(String word) {
         if (kind.operations().contains(word)) {
             return OperationKind.of(word);
@@ -146,7 +149,10 @@ public record WorkloadReader(WorkloadKind kind, @Nullable List<ReadMode> modes) 
         return null;
     }
 
-    /** A role passes even if the system has no mode for it: such clients are left out when the scenario is adapted. */
+    /**
+     * Returns whether the word can name a read mode. A role passes even if the system has no mode for it: such clients
+     * are left out when the scenario is adapted.
+     */
     private boolean isMode(String word) {
         boolean isTaken = word.equals(Workload.WRITE) || kind.promises().contains(word);
         return MODE.matcher(word).matches()
@@ -156,7 +162,7 @@ public record WorkloadReader(WorkloadKind kind, @Nullable List<ReadMode> modes) 
                         || ReadMode.Role.referredToBy(word).isPresent());
     }
 
-    /** What a mix may name. */
+    /** Returns what a mix may name. */
     private List<String> words() {
         List<String> names = new ArrayList<>();
         Objects.requireNonNullElse(modes, ReadMode.STANDARD).forEach(mode -> names.add(mode.name()));

@@ -48,7 +48,10 @@ public final class Exclusion {
         return findings.result();
     }
 
-    /** If any two intervals overlap, two neighbours in the order of their starts do. */
+    /**
+     * Reports two clients that held a lock at the same time. If any two intervals overlap, two neighbours in the order
+     * of their starts do.
+     */
     private static void check(String lock, List<Hold> holds, Findings findings) {
         holds.sort(Comparator.comparingInt(hold -> hold.acquire().completed()));
         for (int i = 1; i < holds.size(); i++) {

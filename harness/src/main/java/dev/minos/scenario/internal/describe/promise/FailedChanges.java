@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 public final class FailedChanges {
     private FailedChanges() {}
 
-    /** The first change of the read's key that has failed, although the read may have seen it; null if there is none. */
+    /**
+     * Returns the first change of the read's key that has failed, although the read may have seen it, or null if there
+     * is none.
+     */
     public static @Nullable Operation first(History history, Operation read, Predicate<Operation> isSeen) {
         return IntStream.range(0, history.size())
                 .filter(i -> history.outcome(i) == Outcome.FAIL && history.invoked(i) < read.completed())

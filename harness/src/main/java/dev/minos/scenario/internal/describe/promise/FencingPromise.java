@@ -62,7 +62,8 @@ public final class FencingPromise {
     }
 
     /**
-     * A sentence on how often two clients both believed they held a lock, and how often a token protected the register.
+     * Returns a sentence on how often two clients both believed they held a lock, and how often a token protected the
+     * register.
      */
     public static String remark(History history) {
         Map<String, Lock> locks = locks(history);
@@ -93,13 +94,13 @@ public final class FencingPromise {
 
     /** What became of one lock, and of what it protects. */
     private static final class Lock {
-        /** Acquired, in any order. */
+        /** The acquires that succeeded, in any order. */
         private final List<Operation> owners = new ArrayList<>();
-        /** Accepted writes. */
+        /** The writes that were accepted. */
         private final List<Operation> writes = new ArrayList<>();
-        /** By token, releases that may have happened. */
+        /** The releases that may have happened, by token. */
         private final Map<Long, Operation> releases = new HashMap<>();
-        /** By token, when its owner last asked for something. */
+        /** The position of each owner's last request, by token. */
         private final Map<Long, Integer> lastActs = new HashMap<>();
 
         private int fenced;
@@ -172,7 +173,7 @@ public final class FencingPromise {
             return inOrder;
         }
 
-        /** How many owners still sent requests when the next one held the lock. */
+        /** Returns how many owners still sent requests when the next one held the lock. */
         int overlaps() {
             List<Operation> inOrder = inOrderOfTokens();
             int overlaps = 0;
@@ -233,7 +234,10 @@ public final class FencingPromise {
         }
     }
 
-    /** The first operation whose number is not behind that of all that had ended before it began; null if none is. */
+    /**
+     * Returns the first operation whose number is not behind that of all that had ended before it began, or null if
+     * none is.
+     */
     private static @Nullable Regress regress(
             List<Operation> operations, ToLongFunction<Operation> number, Order order) {
         List<Operation> byBegin = new ArrayList<>(operations);
@@ -266,14 +270,14 @@ public final class FencingPromise {
         return acquire.result() instanceof Long token ? token : -1;
     }
 
-    /** The token in the value that a write left behind. */
+    /** Returns the token in the value that a write left behind. */
     private static long written(Operation cas) {
         String value = String.valueOf(cas.argument());
         int colon = value.indexOf(':');
         return colon < 0 ? -1 : Long.parseLong(value.substring(0, colon));
     }
 
-    /** How long the lock had to last; 0 where nobody can say. */
+    /** Returns how long the lock had to last, or 0 where nobody can say. */
     private static long ttlNanos(Operation acquire) {
         return acquire.argument() instanceof List<?> asked && asked.size() > 1 && asked.get(1) instanceof Long millis
                 ? TimeUnit.MILLISECONDS.toNanos(millis)

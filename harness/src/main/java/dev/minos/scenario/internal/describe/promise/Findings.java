@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What was found of each object, on the way to a verdict. One thread. */
+/** Collects what was found about each object, and makes a verdict of it. Instances are for one thread. */
 public final class Findings {
     private final String engine;
     private final long begunNanos = System.nanoTime();
     private final Map<String, KeyResult> results = new LinkedHashMap<>();
-    /** By object, the name of its anomaly. */
+    /** The name of each object's anomaly. */
     private final Map<String, String> anomalies = new HashMap<>();
 
     /** @param engine what decides, as the verdict names it */
@@ -28,12 +28,12 @@ public final class Findings {
         this.engine = engine;
     }
 
-    /** Nothing is wrong with this object. */
+    /** Records that nothing is wrong with an object. */
     public void good(String object, int operations) {
         put(object, Decision.LINEARIZABLE, operations, "", null);
     }
 
-    /** Some operations of it that cannot be; each with what it does in this. */
+    /** Records a violation by some operations of an object, each with its role in the violation. */
     public void bad(String object, int operations, String anomaly, String sentence, Map<Operation, String> roles) {
         List<Operation> involved = roles.keySet().stream()
                 .sorted(Comparator.comparingInt(Operation::invoked))
@@ -50,7 +50,7 @@ public final class Findings {
                 new Counterexample(object, involved, words, Counterexample.Kind.OTHER, sentence, culprit, null, -1));
     }
 
-    /** What an engine of the checker has found of it. */
+    /** Records what an engine of the checker has found about an object. */
     public void add(KeyResult result) {
         results.put(String.valueOf(result.key()), result);
     }
@@ -74,7 +74,7 @@ public final class Findings {
                 .orElseGet(() -> new Verdict.Linearizable(all, nanos));
     }
 
-    /** The verdict with its anomalies named. */
+    /** Returns the verdict with its anomalies named. */
     public CheckResult result() {
         return CheckResult.of(verdict(), example -> {
             String name = anomalies.get(String.valueOf(example.key()));
@@ -82,12 +82,12 @@ public final class Findings {
         });
     }
 
-    /** For a history in which nothing could have gone wrong. */
+    /** Returns the unknown verdict of a history in which nothing could have gone wrong. */
     public static Verdict nothing(String why) {
         return new Verdict.Unknown("nothing to check: " + why, List.of(), 0);
     }
 
-    /** Two operations, in this order, and what each does. */
+    /** Returns a map of two operations, in this order, to their roles. */
     public static Map<Operation, String> roles(Operation first, String itsRole, Operation second, String role) {
         Map<Operation, String> roles = new LinkedHashMap<>();
         roles.put(first, itsRole);

@@ -140,7 +140,7 @@ public final class PagePromise {
                 + page.operation().node() + " " + what;
     }
 
-    /** What is wrong with a page whatever the keys hold; null when nothing is. */
+    /** Returns what is wrong with a page whatever the keys hold, or null when nothing is. */
     private static @Nullable String misshapen(Shown page) {
         if (page.items().size() > page.limit()) {
             return "returned " + page.items().size() + " keys, more than the limit of " + page.limit();
@@ -173,8 +173,8 @@ public final class PagePromise {
     private record Torn(String key, long version, Operation change) {}
 
     /**
-     * A page names the place in the log at which it was true: an acknowledged change up to there that it does not show;
-     * null without one.
+     * Returns an acknowledged change that the page should show and does not, or null. A page names the place in the log
+     * at which it was true, and must show the changes up to there.
      */
     private static @Nullable Torn torn(Shown page, Changes changes) {
         long moment = page.operation().version();

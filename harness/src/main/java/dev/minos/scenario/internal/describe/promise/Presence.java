@@ -35,7 +35,7 @@ public final class Presence {
     private final CheckOptions options;
     private final List<Change> changes = new ArrayList<>();
 
-    /** By key. They change nothing, but a counterexample shows the one whose value was seen. */
+    /** The failed changes, by key. They change nothing, but a counterexample shows the one whose value was seen. */
     private final Map<String, List<Change>> failed = new HashMap<>();
 
     private final List<Sighting> sightings = new ArrayList<>();
@@ -61,7 +61,7 @@ public final class Presence {
         this.options = options;
     }
 
-    /** Operation {@code row} sets a key to a value that no other operation gives it, or removes it. */
+    /** Records that operation {@code row} sets a key to a value that no other operation gives it, or removes it. */
     public void changes(int row, String key, @Nullable String value) {
         if (history.outcome(row) != Outcome.FAIL) {
             changes.add(new Change(row, key, value));
@@ -70,7 +70,10 @@ public final class Presence {
         }
     }
 
-    /** Operation {@code row} was answered with the values of these keys, and with no others of those it covers. */
+    /**
+     * Records that operation {@code row} was answered with the values of these keys, and with no others of those it
+     * covers.
+     */
     public void shows(int row, Coverage coverage, Map<String, String> shown) {
         sightings.add(new Sighting(row, coverage, shown));
     }
@@ -88,7 +91,7 @@ public final class Presence {
         return sightings.size();
     }
 
-    /** A finding for each key that anything was said of. The time that the options give is that of all together. */
+    /** Adds a finding for each key of which anything was said. All keys together get the time that the options give. */
     public void judge(Findings findings) {
         judge(findings, UnaryOperator.identity());
     }
@@ -156,7 +159,7 @@ public final class Presence {
         return here(key, Linearizability.check(builder.build(), options.withTimeout(left)), events, wording);
     }
 
-    /** What was found of the key's history, in operations of the whole one. */
+    /** Returns the result of a key's history in terms of the operations of the whole history. */
     private KeyResult here(String key, Verdict verdict, List<Event> events, UnaryOperator<Counterexample> wording) {
         if (verdict.keys().isEmpty()) {
             return new KeyResult(key, KeyResult.Decision.LINEARIZABLE, 0, "zones", 0, 0, "", List::of, null);
@@ -195,7 +198,10 @@ public final class Presence {
                 example.gapNanos());
     }
 
-    /** In a history that was built event by event the index of an operation is the place of its invocation. */
+    /**
+     * Returns the operation of the whole history that an index of a key's history stands for. In a history that was
+     * built event by event the index of an operation is the place of its invocation.
+     */
     private Operation original(int index, List<Event> events) {
         return history.operation(events.get(index).row());
     }

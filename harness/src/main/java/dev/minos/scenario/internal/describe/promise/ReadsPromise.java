@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 public final class ReadsPromise {
     private ReadsPromise() {}
 
-    /** Without a successful read there can be no violation, and nothing is proved. */
+    /** Checks the reads of one mode. Without a successful read there can be no violation, and nothing is proved. */
     public static Verdict judge(History history, String mode, CheckOptions options) {
         boolean answered = IntStream.range(0, history.size())
                 .anyMatch(i -> history.f(i).equals(Operation.READ)

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The history of one set, by element. Successful reads are numbered in the order of invocation, and an element keeps
- * only those at which its presence changes. Immutable.
+ * only those at which its presence changes. Instances are immutable.
  */
 public final class SetHistory {
     /** Ends the key of an element such as 1 if the set also has "1". */
@@ -42,7 +42,7 @@ public final class SetHistory {
         this.history = history;
     }
 
-    /** The sets of a history, by key. */
+    /** Returns the sets of a history, by key. */
     public static Map<@Nullable Object, SetHistory> of(History history) {
         Map<@Nullable Object, SetHistory> sets = new HashMap<>();
         for (int row = 0; row < history.size(); row++) {
@@ -79,7 +79,7 @@ public final class SetHistory {
         return elements.get(number(value));
     }
 
-    /** The number of an element that the history names. */
+    /** Returns the number of an element that the history names. */
     public int number(@Nullable Object value) {
         return Objects.requireNonNull(numbers.get(value));
     }
@@ -91,7 +91,7 @@ public final class SetHistory {
                 .toString();
     }
 
-    /** Whether the read returned exactly the elements with these numbers. */
+    /** Returns whether the read returned exactly the elements with these numbers. */
     public boolean returned(Operation operation, BitSet members) {
         int read = Collections.binarySearch(invocations, operation.invoked());
         boolean same = read >= 0 && sizes.get(read) == members.cardinality();
@@ -141,7 +141,7 @@ public final class SetHistory {
         return reads;
     }
 
-    /** The first completion of an acknowledged add of the element, or of a read that contains it. */
+    /** Returns the first completion of an acknowledged add of the element, or of a read that contains it. */
     int addedBy(Element element) {
         return element.adds.stream()
                 .filter(row -> history.outcome(row) == Outcome.OK)
@@ -153,7 +153,10 @@ public final class SetHistory {
         return element.flips.isEmpty() ? rows.size() : element.flips.get(0);
     }
 
-    /** The first completion among the read {@code from} and the later ones that agree with it. Marks each candidate. */
+    /**
+     * Returns the first completion among the read {@code from} and the later ones that agree with it. Each candidate is
+     * marked in {@code candidates}.
+     */
     private int earliest(Element element, int from, BitSet candidates) {
         int first = History.NEVER;
         for (int read = from; read < rows.size() && invocations.get(read) < first; read++) {

@@ -60,7 +60,7 @@ public final class SetPromise {
                 : elements;
     }
 
-    /** The counterexample of an element's register, with the key, the element and the operations of its set. */
+    /** Returns the counterexample of an element's register, with the key, the element and the operations of its set. */
     private static Counterexample reworded(Counterexample found, History history) {
         Operation culprit = found.culprit();
         String name = String.valueOf(found.key())
@@ -106,7 +106,7 @@ public final class SetPromise {
                 culprit.key(), operations, roles, found.kind(), sentence, culprit, proof, found.gapNanos());
     }
 
-    /** The element with that text, if the operation changes or returns it. */
+    /** Returns the element with that text, if the operation changes or returns it. */
     private static Stream<Object> named(Operation operation, String name) {
         Stream<?> all = operation.result() instanceof Collection<?> read
                 ? read.stream()

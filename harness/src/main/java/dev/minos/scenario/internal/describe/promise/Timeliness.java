@@ -24,7 +24,7 @@ public final class Timeliness {
 
     private Timeliness() {}
 
-    /** The version after which a watch continues. {@code 12.0} and {@code 12} are both places at version 12. */
+    /** Returns the version after which a watch continues. {@code 12.0} and {@code 12} are both places at version 12. */
     public static long cursor(Operation watch) {
         String place = String.valueOf(watch.argument());
         int dot = place.indexOf('.');

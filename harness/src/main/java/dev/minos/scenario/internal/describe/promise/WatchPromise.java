@@ -49,12 +49,12 @@ public final class WatchPromise {
     private final Map<String, Operation> writersByValue = new HashMap<>();
     /** This holds the latest successful listing of each process. */
     private final Map<Integer, Operation> listings = new HashMap<>();
-    /** By key. */
+    /** The deletes, by key. */
     private final Map<String, List<Operation>> deletes = new HashMap<>();
-    /** What happened where, as far as anybody was told or answered. */
+    /** The change at each place of the log, as far as a watcher or a response has shown it. */
     private final TreeMap<Place, Known> known = new TreeMap<>();
 
-    /** At which version each value was told. */
+    /** The version at which each value was delivered. */
     private final Map<String, Long> versions = new HashMap<>();
 
     private final Findings findings = new Findings(WATCH);
@@ -124,7 +124,7 @@ public final class WatchPromise {
         return promise.findings.result();
     }
 
-    /** Whether an operation of a history is a watch that received something. */
+    /** Returns whether an operation of a history is a watch that received something. */
     public static boolean tells(History history, int operation) {
         return history.f(operation).equals(WATCH)
                 && history.outcome(operation) == Outcome.OK
@@ -204,7 +204,10 @@ public final class WatchPromise {
         return false;
     }
 
-    /** Checked last: a lost put between two deletes is the likelier cause, and has the better name. */
+    /**
+     * Reports two deletes of a key without a put between them, and returns whether it found any. This is checked last,
+     * because a lost put between two deletes is the likelier cause, and has the better name.
+     */
     private boolean isDeletedTwice(Watcher watcher) {
         Map<String, Told> last = new HashMap<>();
         for (Told told : watcher.told) {
@@ -251,7 +254,10 @@ public final class WatchPromise {
         return false;
     }
 
-    /** A delete that may be the one that was told of: acknowledged with that version, or of unknown outcome. */
+    /**
+     * Returns a delete that may be the one that was delivered: one that was acknowledged with that version, or of
+     * unknown outcome.
+     */
     private @Nullable Operation deleter(Told told) {
         for (Operation delete : deletes.getOrDefault(told.key(), List.of())) {
             boolean began = delete.invoked() < told.by().completed();
@@ -264,7 +270,10 @@ public final class WatchPromise {
         return null;
     }
 
-    /** Two who were told different things of one version, or of one value at two versions. */
+    /**
+     * Reports two watchers that received different changes for one version, or one value at two versions. Returns
+     * whether it found any.
+     */
     private boolean isContradicted(Watcher watcher) {
         for (Told told : watcher.told) {
             Known other = known.putIfAbsent(told.place(), new Known(told, told.by()));
@@ -331,7 +340,7 @@ public final class WatchPromise {
 
     private boolean hasMissed(Watcher watcher) {
         Set<Place> told = watcher.told.stream().map(Told::place).collect(Collectors.toSet());
-        // Of the last version it may have been told a part.
+        // The watcher may have received only a part of the last version.
         for (Map.Entry<Place, Known> entry : known.subMap(
                         new Place(watcher.behind + 1, ""), new Place(Math.max(watcher.behind + 1, watcher.upTo()), ""))
                 .entrySet()) {
@@ -360,7 +369,10 @@ public final class WatchPromise {
         return false;
     }
 
-    /** A write that follows a listing without a higher version is in neither the listing nor the watch. */
+    /**
+     * Reports a write that the watcher missed after its listing, and returns whether it found one. A write that follows
+     * a listing without a higher version is in neither the listing nor the watch.
+     */
     private boolean hasMissedSinceListing(Watcher watcher) {
         Operation listing = watcher.listing;
         if (listing == null || listing.version() != watcher.behind || watcher.told.isEmpty()) {
@@ -377,7 +389,10 @@ public final class WatchPromise {
         return false;
     }
 
-    /** Whether the key held something just before it was deleted, by all that this watcher was told. */
+    /**
+     * Returns whether the key held something just before it was deleted, according to the changes that this watcher
+     * received.
+     */
     private static boolean wasThere(Watcher watcher, Operation delete) {
         Told last = null;
         for (Told told : watcher.told) {

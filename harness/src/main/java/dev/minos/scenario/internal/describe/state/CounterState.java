@@ -31,7 +31,7 @@ public final class CounterState implements OrderedState {
         onlyGrows = sums.values().stream().allMatch(Sum::onlyGrows);
     }
 
-    /** What a counter's key holds: null if it is absent, and the text if it is no number. */
+    /** Returns what a counter's key holds: null if it is absent, and the text if it is no number. */
     public static @Nullable Object number(Reply read) {
         return read.value() == null ? null : StoredNumbers.number(read.value());
     }
@@ -53,7 +53,7 @@ public final class CounterState implements OrderedState {
                 : Objects.requireNonNull(sums.get(key)).lacks(count(value));
     }
 
-    /** Every add is of 1 or -1. */
+    /** Returns a count that the adds cannot have produced, given that every add is of 1 or -1. */
     @Override
     public List<?> unwritten(Invocation operation, @Nullable Object result) {
         boolean isPossible =

@@ -47,21 +47,21 @@ import org.jspecify.annotations.Nullable;
 public final class LossProof {
     private static final int BEFORE_EVERYTHING = -1;
 
-    /** By key, the writes that may have taken effect, in the order of invocation. */
+    /** The writes of each key that may have taken effect, in the order of invocation. */
     private final Map<String, List<Write>> changes = new HashMap<>();
-    /** By key, the values of all writes, whatever their outcome. */
+    /** The values of all writes to each key, whatever their outcome. */
     private final Map<String, Set<@Nullable Object>> attempted = new LinkedHashMap<>();
 
     /** @param value what the operation stores in the key, or adds to it; null if it deletes the key */
     public record Write(
             Operation operation, String key, @Nullable Object value) {}
 
-    /** Of registers. */
+    /** Creates the proof for a history of registers. */
     public LossProof(History history) {
         this(history, Set.of(Operation.WRITE, Operation.CAS, Operation.DELETE));
     }
 
-    /** Of the operations with these names, each of which writes its argument to its key. */
+    /** Creates the proof for the operations with these names, each of which writes its argument to its key. */
     public LossProof(History history, Set<String> names) {
         this(
                 history,
@@ -84,7 +84,7 @@ public final class LossProof {
                 });
     }
 
-    /** Whether the scenario is there to show a violation that lost writes would explain. */
+    /** Returns whether the scenario is there to show a violation that lost writes would explain. */
     public static boolean isIntended(Scenario scenario, Workload workload) {
         return scenario.expectations().entrySet().stream()
                 .anyMatch(expected -> expected.getValue() == Expectation.VIOLATION
@@ -92,7 +92,7 @@ public final class LossProof {
     }
 
     /**
-     * The lost writes of a key, in the order of invocation.
+     * Returns the lost writes of a key, in the order of invocation.
      *
      * @param finalValues what every replica holds after the last operation has ended; null for absent
      */
@@ -104,7 +104,7 @@ public final class LossProof {
         return acknowledged(key, write -> write.operation.invoked() > newest);
     }
 
-    /** The position at which the last source of the value completed. */
+    /** Returns the position at which the last source of the value completed. */
     private int latestSource(String key, @Nullable Object value) {
         return changes(key).stream()
                 .filter(write -> Objects.equals(write.value, value))
@@ -113,7 +113,7 @@ public final class LossProof {
                 .orElse(value == null ? BEFORE_EVERYTHING : History.NEVER);
     }
 
-    /** The operations of those writes to a key that match and were acknowledged. */
+    /** Returns the operations of those writes to a key that match and were acknowledged. */
     public List<Operation> acknowledged(String key, Predicate<Write> which) {
         return changes(key).stream()
                 .filter(write -> write.operation.outcome() == Outcome.OK && which.test(write))
@@ -122,17 +122,17 @@ public final class LossProof {
                 .toList();
     }
 
-    /** The writes to a key that may have taken effect. */
+    /** Returns the writes to a key that may have taken effect. */
     public List<Write> changes(String key) {
         return changes.getOrDefault(key, List.of());
     }
 
-    /** The keys that a client has tried to write, in that order. */
+    /** Returns the keys that a client has tried to write, in that order. */
     public List<String> keys() {
         return List.copyOf(attempted.keySet());
     }
 
-    /** Those of the values that no client has tried to write to the key. */
+    /** Returns those of the values that no client has tried to write to the key. */
     public List<?> unwritten(@Nullable Object key, Stream<?> values) {
         Set<@Nullable Object> written = attempted.getOrDefault(String.valueOf(key), Collections.emptySet());
         return values.filter(value -> !written.contains(Values.canonical(value)))

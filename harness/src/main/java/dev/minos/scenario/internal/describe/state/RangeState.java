@@ -43,7 +43,7 @@ public record RangeState(LossProof writes) implements WorkloadState {
         return scan(prefix, mode);
     }
 
-    /** Its value maps each key with the prefix to its value. */
+    /** Returns the read of a prefix, whose value maps each key with the prefix to its value. */
     public static Read scan(String prefix, String mode) {
         Request.Page first = new Request.Page(prefix, null, LARGEST, mode);
         return new Read(Invocation.of(first), session -> everyPage(session, first), RangeState::shown, reply -> {
@@ -55,7 +55,7 @@ public record RangeState(LossProof writes) implements WorkloadState {
         });
     }
 
-    /** A store may cut pages short. */
+    /** Reads all pages of a scan and joins them, since a store may cut pages short. */
     private static Reply everyPage(ClientSession session, Request.Page first) {
         List<Reply.Item> items = new ArrayList<>();
         Set<String> ends = new HashSet<>();
@@ -72,7 +72,7 @@ public record RangeState(LossProof writes) implements WorkloadState {
         return reply;
     }
 
-    /** What a page showed, as a history names it. */
+    /** Returns what a page showed, as a history names it. */
     public static @Nullable Object shown(Reply reply) {
         Reply.Page page = reply.page();
         if (page == null) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class Recorded {
     private Recorded() {}
 
-    /** The elements of a collection. Null has none, and any other value is its own element. */
+    /** Returns the elements of a collection. Null has none, and any other value is its own element. */
     public static Stream<?> elements(@Nullable Object value) {
         return value instanceof Collection<?> all ? all.stream() : Stream.ofNullable(value);
     }
@@ -20,7 +20,7 @@ public final class Recorded {
         return elements(value).collect(Collectors.toSet());
     }
 
-    /** The lists in a list, such as the steps of a transaction. */
+    /** Returns the lists in a list, such as the steps of a transaction. */
     public static Stream<List<?>> rows(@Nullable Object value) {
         return elements(value).filter(List.class::isInstance).map(row -> (List<?>) row);
     }

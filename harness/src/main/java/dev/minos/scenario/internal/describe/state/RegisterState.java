@@ -28,7 +28,7 @@ public class RegisterState implements WorkloadState {
         this.keys = keys;
     }
 
-    /** The keys that are overwritten, and then the write-once keys whose write was acknowledged. */
+    /** Returns the keys that are overwritten, and then the write-once keys whose write was acknowledged. */
     public static RegisterState of(History history) {
         LossProof writes = new LossProof(history);
         Stream<String> usual = writes.keys().stream()
@@ -40,7 +40,7 @@ public class RegisterState implements WorkloadState {
                         .toList());
     }
 
-    /** Whatever part of them there is time for covers the whole run. */
+    /** Returns the keys in a random order, so that whatever part of them there is time for covers the whole run. */
     public static List<String> shuffled(List<String> keys) {
         List<String> copy = new ArrayList<>(keys);
         Collections.shuffle(copy, new Random(keys.size()));

@@ -22,7 +22,10 @@ public record Sum(long least, long most, List<LossProof.Write> changes) {
         return new Sum(least, most, changes);
     }
 
-    /** A number does not show which changes it lacks. These are the latest that would make up the difference. */
+    /**
+     * Returns the latest changes that would make up the difference to the range. A number does not show which changes
+     * it really lacks.
+     */
     public List<Operation> lacks(long number) {
         int sign = number < least ? 1 : -1;
         long gap = Math.max(least - number, number - most);
@@ -45,7 +48,7 @@ public record Sum(long least, long most, List<LossProof.Write> changes) {
         return changes.stream().allMatch(change -> amount(change) >= 0);
     }
 
-    /** For a sentence on lost writes. */
+    /** Describes a number outside the range, for a sentence on lost writes. */
     public String describe(long number) {
         return number + " instead of " + least + (least == most ? "" : " to " + most)
                 + ", so that change or another is missing" + (onlyGrows() ? "" : ", or one has counted twice");

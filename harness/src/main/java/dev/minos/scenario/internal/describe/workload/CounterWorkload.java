@@ -102,8 +102,8 @@ public final class CounterWorkload implements WorkloadProvider, Range.Declared {
     }
 
     /**
-     * A read after a lost update looks stale. Two adds that swapped the same number prove the loss, unless an add in the
-     * other direction may have brought that number back.
+     * Returns the anomaly of a counterexample. A read after a lost update looks stale. Two adds that swapped the same
+     * number prove the loss, unless an add in the other direction may have brought that number back.
      */
     private static Anomaly explain(Counterexample example, History history, String mode) {
         Map<Object, Operation> swaps = new HashMap<>();
@@ -138,7 +138,10 @@ public final class CounterWorkload implements WorkloadProvider, Range.Declared {
         return Anomaly.of(WRONG_COUNT, example);
     }
 
-    /** No lost write explains such a count. The adds are in the order of their invocations. */
+    /**
+     * Returns whether a read returned more than the adds so far can have produced, which no lost write explains. The
+     * adds must be in the order of their invocations.
+     */
     private static boolean isTooHigh(Operation read, List<Operation> adds) {
         return read.result() instanceof Number count
                 && count.longValue() > 0

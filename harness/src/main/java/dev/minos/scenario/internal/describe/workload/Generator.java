@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what one client asks next. Belongs to one thread. The same operations and responses give the same requests;
- * no value is ever written twice in a run: it is the client's number and a counter, such as {@code 3-41}.
+ * Decides what one client asks next. An instance belongs to one thread. The same operations and responses give the same
+ * requests; no value is ever written twice in a run: it is the client's number and a counter, such as {@code 3-41}.
  */
 public final class Generator {
     /** Retired keys would pile up in an endless run. */

@@ -11,8 +11,9 @@ import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 
 /**
- * Sends some reads to the write-once keys that were written last before a fault began or ended. A later fault may repair
- * a node that has lost them, such as by a snapshot, and the final reads would then show nothing. Safe for many threads.
+ * Sends some reads to the write-once keys that were written last before a fault began or ended. A later fault may
+ * repair a node that has lost them, such as by a snapshot, and the final reads would then show nothing. The class is
+ * thread-safe.
  */
 final class KeysAtRisk {
     private static final int KEPT = 8;

@@ -57,7 +57,10 @@ final class LockClient implements WorkloadClients.Client {
         return acquired;
     }
 
-    /** A store may round the time to live up, have a minimum, or renew it after an election. */
+    /**
+     * Waits, up to a limit, until the owner's lock has expired. A store may round the time to live up, have a minimum,
+     * or renew it after an election.
+     */
     private void outlast(String lock, String owner) {
         Request read = new Request.Read(lock, run.workload().strongestMode());
         long deadline = System.nanoTime() + LONGEST_EXTENSION.toNanos();
@@ -97,7 +100,10 @@ final class LockClient implements WorkloadClients.Client {
                 reply -> null);
     }
 
-    /** As a store does that the lock protects: it takes nothing with a smaller token than that of its last writer. */
+    /**
+     * Writes the register as a store that the lock protects would: it accepts no write with a smaller token than that
+     * of its last writer.
+     */
     private void write(String register, long token) {
         Reply read = store.read(new Request.Read(register, run.workload().strongestMode()), Reply::value);
         String before = read.value();

@@ -37,7 +37,10 @@ import java.util.List;
 public final class LockWorkload implements WorkloadProvider, Range.Declared {
     private static final String TTL = "ttl";
 
-    /** Clients that overstay send nothing, so there must be more clients than locks. */
+    /**
+     * Returns the ranges that a search draws from. Clients that overstay send nothing, so there must be more clients
+     * than locks.
+     */
     @Override
     public List<Range> ranges() {
         return List.of(
@@ -83,7 +86,9 @@ public final class LockWorkload implements WorkloadProvider, Range.Declared {
         return lock;
     }
 
-    /** Only the registers are read back, because a lock may expire at any time. */
+    /**
+     * Returns the state for the final reads. Only the registers are read back, because a lock may expire at any time.
+     */
     private static WorkloadState state(History history, Workload workload, Duration ttl) {
         return new RegisterState(new LossProof(history), InitialValues.keys(workload, FencingPromise.REGISTER)) {
             @Override

@@ -8,13 +8,14 @@ import dev.minos.system.Request;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * One client's {@code racing-cas}. An ordinary CAS expects what its client saw last, which under contention is hardly ever
- * current. These clients have a key to themselves and share its latest acknowledged value. Belongs to one thread.
+ * One client's {@code racing-cas}. An ordinary CAS expects what its client saw last, which under contention is hardly
+ * ever current. These clients have a key to themselves and share its latest acknowledged value. An instance belongs to
+ * one thread.
  */
 final class RacingClient {
     static final OperationKind OPERATION = OperationKind.of("racing-cas");
 
-    /** After so many mismatches on one value, its successor's acknowledgement is taken as lost. */
+    /** The number of mismatches on one value after which its successor's acknowledgement is taken as lost. */
     private static final int MOST_MISMATCHES = 3;
 
     private final ClientSession session;

@@ -4,7 +4,9 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The registers of a run. Each slot has one live key, which is replaced after enough writes. Safe for many threads. */
+/**
+ * The registers of a run. Each slot has one live key, which is replaced after enough writes. The class is thread-safe.
+ */
 final class RegisterKeys {
     private final int slots;
     private final long writesPerKey;
@@ -19,7 +21,7 @@ final class RegisterKeys {
         return name(slot, writes.getOrDefault(slot, 0L) / writesPerKey);
     }
 
-    /** The key that was written last, and one time in four a retired one. */
+    /** Returns the key to read: the one that was written last, and one time in four a retired one. */
     String toRead(int slot, SplittableRandom random) {
         long latest = (writes.getOrDefault(slot, 1L) - 1) / writesPerKey;
         return name(slot, latest > 0 && random.nextInt(4) == 0 ? random.nextLong(latest) : latest);
@@ -29,7 +31,7 @@ final class RegisterKeys {
         writes.merge(slot, 1L, Long::sum);
     }
 
-    /** The number after the first keys is that of {@link RacingClient}. */
+    /** Returns the key of a slot in a generation. The number after the first keys is that of {@link RacingClient}. */
     private String name(int slot, long generation) {
         return "k" + (generation * (slots + 1L) + slot);
     }

@@ -26,7 +26,7 @@ final class SetClient implements WorkloadClients.Client {
     private final Retries store;
     private final Map<String, Known> sets = new HashMap<>();
     private final List<String> names;
-    /** Null if each element has a key. */
+    /** The access to a set that is the value of one key; null if each element has a key. */
     private final @Nullable OneKeySet oneKey;
 
     private int added;
@@ -39,20 +39,26 @@ final class SetClient implements WorkloadClients.Client {
 
     /** What this client knows to be in a set. */
     private final class Known {
-        /** Seen, or added by this client, and not removed by it. */
+        /** The elements that this client has seen or added, and has not removed. */
         private final List<String> there = new ArrayList<>();
-        /** Those of them that its last read has shown for the first time: others may still be at adding them. */
+        /**
+         * The elements that the client's last read has shown for the first time. Other clients may still be adding
+         * them.
+         */
         private final List<String> fresh = new ArrayList<>();
 
         private final Set<String> ever = new HashSet<>();
 
-        /** All clients together never fill more than one page, which is how a set is read. */
+        /**
+         * Returns whether this client has used up its share of the set. All clients together never fill more than one
+         * page, which is how a set is read.
+         */
         boolean isFull() {
             int largest = oneKey == null ? SetWorkload.LARGEST : OneKeySet.LARGEST;
             return own().size() >= Math.max(1, largest / run.workload().clients());
         }
 
-        /** Added by this client and not removed by it. */
+        /** Returns the elements that this client has added and not removed. */
         private List<String> own() {
             String prefix = session.number() + "-";
             return there.stream().filter(element -> element.startsWith(prefix)).toList();
@@ -73,7 +79,10 @@ final class SetClient implements WorkloadClients.Client {
             }
         }
 
-        /** Something to remove, never twice the same; a fresh element if there is one, an own one if there are too many. */
+        /**
+         * Takes an element to remove, never the same one twice: one of the client's own if it has too many, and
+         * otherwise a fresh one if there is any.
+         */
         String take(SplittableRandom random) {
             List<String> seen = fresh.isEmpty() ? there : fresh;
             List<String> from = isFull() ? own() : seen;
@@ -135,7 +144,7 @@ final class SetClient implements WorkloadClients.Client {
         return reply;
     }
 
-    /** How a read of a whole set is recorded. */
+    /** Returns how a read of a whole set is recorded. */
     static ClientSession.Invocation entry(String set, String mode) {
         return new ClientSession.Invocation(Operation.READ, set, null, mode);
     }
@@ -148,13 +157,13 @@ final class SetClient implements WorkloadClients.Client {
         return set + "." + element;
     }
 
-    /** A page that does not show all is no read of the set. */
+    /** Returns the reply, or a failure if its page does not show the whole set. */
     static Reply whole(Reply reply) {
         Reply.Page page = reply.page();
         return page != null && page.more() ? Reply.fail("larger than one range scan", reply.node()) : reply;
     }
 
-    /** What a page showed, as a history names it. */
+    /** Returns what a page showed, as a history names it. */
     static @Nullable Object elements(Reply reply) {
         Reply.Page page = reply.page();
         return page == null

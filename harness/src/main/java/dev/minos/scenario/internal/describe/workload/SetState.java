@@ -30,7 +30,7 @@ final class SetState implements OrderedState {
         removes = new LossProof(history, Set.of("remove"));
     }
 
-    /** Otherwise a set is the value of one key. */
+    /** Returns whether each element has a key of its own. Otherwise a set is the value of one key. */
     static boolean hasKeyPerElement(WorkloadRun run) {
         return run.system().capabilities().containsAll(List.of(Capability.RANGE, Capability.DELETE));
     }

@@ -33,7 +33,7 @@ public final class SetWorkload implements WorkloadProvider, Range.Declared {
 
     private static final String PREFIX = "s";
 
-    /** A closed loop would soon fill a set beyond one page. */
+    /** Returns ranges that always limit the rate, because a closed loop would soon fill a set beyond one page. */
     @Override
     public List<Range> ranges() {
         return List.of(new Range("keys", 1, 2, 30), new Range("remove", 0, 20, 60), new Range("rate", 5, 20, 50));

@@ -69,7 +69,10 @@ public final class WatchWorkload implements WorkloadProvider, Range.Declared {
         return watch;
     }
 
-    /** A watch is silent where nothing changes, and where nothing works. */
+    /**
+     * Returns why the run did not test watches, or null. A watch is silent where nothing changes, and where nothing
+     * works.
+     */
     private static @Nullable String untested(History history, List<Window> windows) {
         boolean served = windows.stream().anyMatch(window -> window.left() == Window.Left.A_SERVING_MAJORITY);
         boolean told = IntStream.range(0, history.size())

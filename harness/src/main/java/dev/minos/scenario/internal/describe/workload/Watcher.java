@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A client that watches; see {@link WatchWorkload}. Belongs to one thread at a time. */
+/** A client that watches; see {@link WatchWorkload}. An instance belongs to one thread at a time. */
 final class Watcher implements WorkloadClients.Client {
-    /** What is told in this time is one operation. */
+    /** The time in which the delivered changes count as one operation. */
     private static final Duration BATCH = Duration.ofMillis(250);
 
     private static final int MOST_IN_A_BATCH = 200;
@@ -37,9 +37,9 @@ final class Watcher implements WorkloadClients.Client {
     private int node;
     private int batchesLeft;
     private @Nullable EventStream stream;
-    /** An indeterminate write may still follow the awaited one. */
+    /** True once the awaited key has been seen. An indeterminate write may still follow the awaited one. */
     private boolean hasSeenAwaited;
-    /** What it goes on for. */
+    /** The key for whose change the watcher goes on after the clients have stopped. */
     private @Nullable String awaited;
 
     private @Nullable String forgottenTooSoon;
@@ -65,7 +65,9 @@ final class Watcher implements WorkloadClients.Client {
         return latestVersion;
     }
 
-    /** That changes were said to be forgotten which nodes must still have; null when none were. */
+    /**
+     * Returns the complaint that a node reported changes as forgotten which it must still have, or null if none did.
+     */
     @Nullable
     String forgottenTooSoon() {
         return forgottenTooSoon;
@@ -90,7 +92,9 @@ final class Watcher implements WorkloadClients.Client {
         home = null;
     }
 
-    /** Goes on when no client works any more; whether it was told of this key before the deadline. */
+    /**
+     * Goes on watching after the clients have stopped, and returns whether this key was delivered before the deadline.
+     */
     boolean goOnUntil(String key, BooleanSupplier isOver) throws InterruptedException {
         awaited = key;
         while (!hasSeenAwaited && !isOver.getAsBoolean() && !run.isInterrupted()) {
@@ -102,7 +106,7 @@ final class Watcher implements WorkloadClients.Client {
         return hasSeenAwaited || run.isInterrupted();
     }
 
-    /** One operation: what it is told in a little while. */
+    /** Receives changes for a short while, and records that as one operation. */
     private Reply batch() {
         List<Object> told = new ArrayList<>();
         String asked = run.system().nodes().get(node);
@@ -175,7 +179,10 @@ final class Watcher implements WorkloadClients.Client {
         node = (node + 1) % run.system().nodes().size();
     }
 
-    /** What comes next is forgotten: it lists the keys, and is another watcher from there on; the same one if it cannot. */
+    /**
+     * Starts again after the next changes have been forgotten: the client lists the keys, and is a new watcher from
+     * there on. If the listing fails, it stays the same watcher.
+     */
     private void beginAnew() {
         leave();
         ClientSession next = session.newProcess().at(run.system().nodes().get(node));
@@ -187,7 +194,7 @@ final class Watcher implements WorkloadClients.Client {
             cursor = String.valueOf(reply.version());
             latestVersion = Math.max(latestVersion, reply.version());
             Reply.Page shown = reply.page();
-            // What is listed already is told no more.
+            // A key that is in the listing is not delivered again.
             if (shown != null
                     && shown.items().stream().anyMatch(item -> item.key().equals(awaited))) {
                 hasSeenAwaited = true;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The workloads on the class path. A provider that is broken affects only the scenarios that need it, so a bad jar does
- * not disable the built-in workloads. Immutable.
+ * not disable the built-in workloads. Instances are immutable.
  */
 public final class WorkloadKinds {
     /** The keys under {@code workload} that every kind has. */
@@ -34,9 +34,9 @@ public final class WorkloadKinds {
     private static final int MOST_ERRORS = 20;
 
     private final Map<String, WorkloadKind> usable = new LinkedHashMap<>();
-    /** By name, the class that provides a workload. */
+    /** The class that provides each workload, by the workload's name. */
     private final Map<String, String> types = new HashMap<>();
-    /** By name, why a workload cannot be used. */
+    /** The reason why each rejected workload cannot be used, by its name. */
     private final Map<String, String> rejected = new LinkedHashMap<>();
     /** Why providers did not load; their names are unknown. */
     private final Set<String> unloaded = new LinkedHashSet<>();
@@ -61,7 +61,7 @@ public final class WorkloadKinds {
         }
     }
 
-    /** Those of the thread's context class loader, which in a JUnit test is the test's class path. */
+    /** Returns the workloads of the thread's context class loader, which in a JUnit test is the test's class path. */
     public static WorkloadKinds load() {
         ClassLoader own = WorkloadKind.class.getClassLoader();
         ClassLoader context = Thread.currentThread().getContextClassLoader();
@@ -117,7 +117,7 @@ public final class WorkloadKinds {
                 .orElse(null);
     }
 
-    /** The usable workloads, the built-in ones first. */
+    /** Returns the usable workloads, the built-in ones first. */
     public List<WorkloadKind> usable() {
         return usable.values().stream()
                 .sorted(Comparator.comparing(kind ->
@@ -125,7 +125,7 @@ public final class WorkloadKinds {
                 .toList();
     }
 
-    /** Why providers on the class path cannot be used, a sentence each. */
+    /** Returns why providers on the class path cannot be used, a sentence each. */
     public List<String> problems() {
         return Stream.concat(rejected.values().stream(), unloaded.stream()).toList();
     }

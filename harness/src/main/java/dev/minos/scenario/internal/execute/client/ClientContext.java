@@ -42,7 +42,9 @@ public abstract class ClientContext implements BuiltInRun {
     /** The least time that each final check may wait, so that a cluster which recovered just in time can pass it. */
     private static final Duration LEAST_PATIENCE = Duration.ofSeconds(5);
 
-    /** After this time without a write or a change of faults, backing off adds at most 5% to the measured outage. */
+    /**
+     * The time without a write or a change of faults after which backing off adds at most 5% to the measured outage.
+     */
     private static final Duration LONG_OUTAGE = Duration.ofSeconds(3);
 
     private final Workload workload;

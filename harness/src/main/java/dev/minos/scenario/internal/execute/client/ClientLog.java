@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes down what one client does and hears, as a history names it. Belongs to one thread.
+ * Writes down what one client does and hears, as a history names it. An instance belongs to one thread.
  *
  * <p>After an operation of unknown outcome its process is retired: it goes on under a number that nobody has used.
  */
@@ -41,18 +41,18 @@ public final class ClientLog {
         this.processes = processes;
     }
 
-    /** Another log of the same client, under a process number that has not been used. */
+    /** Returns another log of the same client, under a process number that has not been used. */
     public ClientLog newProcess() {
         latest.addAndGet(processes);
         return new ClientLog(recorder, state, latest, processes);
     }
 
-    /** One request as an operation whose result is the value of the reply. */
+    /** Records one request as an operation whose result is the value of the reply. */
     public Reply record(Request request, String node, Supplier<Reply> doing) {
         return record(Invocation.of(request), node, doing, Reply::value);
     }
 
-    /** One operation, from before its request is sent until after its reply has come. */
+    /** Records one operation, from before its request is sent until after its reply has come. */
     public Reply record(
             Invocation entry, String node, Supplier<Reply> doing, Function<Reply, @Nullable Object> result) {
         RecordableValues.require(entry.argument());

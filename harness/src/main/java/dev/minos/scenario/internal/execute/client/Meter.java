@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
-/** Counts what clients see, by kind, for those who watch a run that goes on. Safe for use by many threads. */
+/** Counts what clients see, by kind, for those who watch a run that goes on. The class is thread-safe. */
 public final class Meter {
     private static final long HIGHEST_MICROS = 3_600_000_000L;
 
@@ -30,7 +30,7 @@ public final class Meter {
         private final Recorder micros = new Recorder(2);
     }
 
-    /** An operation ended; a refused compare-and-set is an answer like any other. */
+    /** Counts an operation that has ended. A refused compare-and-set is a response like any other. */
     void completed(String kind, Outcome outcome, boolean refused, long nanos) {
         Kind its = kinds.computeIfAbsent(kind, name -> new Kind());
         if (outcome == Outcome.OK || refused) {
@@ -41,7 +41,7 @@ public final class Meter {
         }
     }
 
-    /** What was counted so far, and the latencies since the last reading. */
+    /** Returns what was counted so far, and the latencies since the last reading. */
     public synchronized Map<String, Reading> read() {
         Map<String, Reading> readings = new TreeMap<>();
         kinds.forEach((name, kind) -> {

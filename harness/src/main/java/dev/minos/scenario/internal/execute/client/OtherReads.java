@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the final requests that would mislead a check of the bare history: small writes, reads in a mode that the
- * scenario does not name, and reads of keys that another mode or episode wrote.
- * Their callers check them. Safe for use by many threads.
+ * scenario does not name, and reads of keys that another mode or episode wrote. Their callers check them. The class is
+ * thread-safe.
  */
 public final class OtherReads {
     public static final String FILE = "other-reads.jsonl";
@@ -34,7 +34,7 @@ public final class OtherReads {
         this.clock = clock;
     }
 
-    /** On the clock of the run's histories. */
+    /** Returns the present time on the clock of the run's histories. */
     public long now() {
         return clock.getAsLong();
     }

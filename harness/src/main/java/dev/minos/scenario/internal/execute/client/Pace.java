@@ -6,9 +6,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fits the rates of a run's clients to the machine, within the scenario's {@link Load}. It follows the utilization of the
- * processors for the whole run, since a store gets cheaper as it warms up and a node that restarts needs a core to
- * itself. Safe for use by many threads.
+ * Fits the rates of a run's clients to the machine, within the scenario's {@link Load}. It follows the utilization of
+ * the processors for the whole run, since a store gets cheaper as it warms up and a node that restarts needs a core to
+ * itself. The class is thread-safe.
  */
 public final class Pace {
     /** Above this, requests spend much of their time waiting for a processor. */
@@ -32,19 +32,22 @@ public final class Pace {
         return load != null && load.minPercent() < load.maxPercent();
     }
 
-    /** The operations a second of a client whose group states this rate; 0 is a closed loop. */
+    /** Returns the operations a second of a client whose group states this rate; 0 is a closed loop. */
     public static double rate(double stated, double percent) {
         return Math.max(Math.min(stated, LEAST_RATE), stated * percent / 100);
     }
 
-    /** The time between two operations. It varies under a load and at low rates, because clients in step would queue behind each other. */
+    /**
+     * Returns the time between two operations. It varies under a load and at low rates, because clients in step would
+     * queue behind each other.
+     */
     long intervalNanos(double stated, RandomGenerator random) {
         double spread = load == null && (stated == 0 || stated >= LEAST_RATE) ? 1 : random.nextDouble(0.5, 1.5);
         return stated == 0 ? 0 : (long) (spread * 1e9 / rate(stated, percent));
     }
 
     /**
-     * To be called at regular intervals, with what was measured in the last one.
+     * Adjusts the rates to what was measured in the last interval. It must be called at regular intervals.
      *
      * @param utilization from 0 to 1; NaN where it is unknown, which counts as idle
      * @param writes how many were acknowledged. A cluster that serves none is idle whatever it could sustain
@@ -58,7 +61,7 @@ public final class Pace {
         }
     }
 
-    /** The mean share of the stated rates so far. */
+    /** Returns the mean share of the stated rates so far. */
     public synchronized int meanPercent() {
         return (int) Math.round(past.getCount() == 0 ? percent : past.getAverage());
     }

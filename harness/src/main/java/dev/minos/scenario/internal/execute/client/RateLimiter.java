@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** The pace of one client. Belongs to its thread. */
+/** The pace of one client. An instance belongs to the client's thread. */
 public final class RateLimiter {
     /** A client that is refused at once does not ask again before this time; otherwise it would only burn the CPU. */
     private static final long AFTER_FAILURE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -15,7 +15,10 @@ public final class RateLimiter {
     /** A fault meets this many attempts at the full rate, so that each kind of request is tried. */
     private static final int PROMPT_FAILURES = 10;
 
-    /** These pauses together are shorter than the briefest fault during which a verdict demands a request. */
+    /**
+     * The most pauses of a client. Together they are shorter than the briefest fault during which a verdict demands a
+     * request.
+     */
     private static final int MOST_PAUSES = 8;
 
     private final RunState state;
@@ -31,7 +34,7 @@ public final class RateLimiter {
         this.intervalNanos = intervalNanos;
     }
 
-    /** Has {@code turn} done again and again, until clients shall stop. */
+    /** Repeats {@code turn} until the clients are told to stop. */
     public void keep(Supplier<Reply> turn) {
         keep(turn, () -> false);
     }
@@ -58,7 +61,7 @@ public final class RateLimiter {
         }
     }
 
-    /** Waits, but not longer than clients shall work. */
+    /** Waits, but returns early when the clients are told to stop. */
     void rest(long nanos) {
         restUntil(System.nanoTime() + nanos);
     }

@@ -35,7 +35,10 @@ public record RunFacts(
         return new RunFacts(other, origin, directory, started, clock);
     }
 
-    /** A scenario that expects a linearizable mode to fail breaks the store on purpose, so its staleness bounds are void. */
+    /**
+     * Returns the modes with the claims that hold in this run. A scenario that expects a linearizable mode to fail
+     * breaks the store on purpose, so its staleness bounds are void.
+     */
     private List<ReadMode> claims(List<ReadMode> modes) {
         boolean isBroken = modes.stream()
                 .anyMatch(mode -> mode.guarantee().impliesLinearizability()

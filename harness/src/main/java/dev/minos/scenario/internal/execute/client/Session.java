@@ -18,7 +18,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A client's connections and its process in the history, seen from one node. Belongs to one thread at a time. */
+/**
+ * A client's connections and its process in the history, seen from one node. An instance belongs to one thread at a
+ * time.
+ */
 public final class Session implements ClientSession, AutoCloseable {
     /** Set-up and final reads wait at least this long, whatever the workload's timeout. */
     private static final Duration CLOSING_TIMEOUT = Duration.ofSeconds(5);
@@ -49,7 +52,7 @@ public final class Session implements ClientSession, AutoCloseable {
                 new Shared(context, number, group, random, timeout, new HashMap<>()), context.log(number), node);
     }
 
-    /** That of a further client after all others have stopped. */
+    /** Returns the session of a further client, which starts after all others have stopped. */
     Session successor(int number, ClientGroup group, String home) {
         return new Session(
                 new Shared(
@@ -63,7 +66,7 @@ public final class Session implements ClientSession, AutoCloseable {
                 home);
     }
 
-    /** The session of set-up and final reads. */
+    /** Returns the session of set-up and final reads. */
     public static Session closing(ClientContext context, String node, SplittableRandom random) {
         Workload workload = context.workload();
         Duration timeout = Collections.max(List.of(workload.timeout(), CLOSING_TIMEOUT));

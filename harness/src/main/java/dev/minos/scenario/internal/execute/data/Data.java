@@ -27,7 +27,7 @@ public final class Data {
 
     private Data() {}
 
-    /** In bytes; a {@code most} of 0 removes the padding. */
+    /** Returns the scenario with values of these sizes, in bytes. A {@code most} of 0 removes the padding. */
     public static Scenario withValueSize(Scenario scenario, int least, int most) {
         return with(scenario, ValueSize.KEY, most == 0 ? null : Math.min(least, most) + ".." + most);
     }

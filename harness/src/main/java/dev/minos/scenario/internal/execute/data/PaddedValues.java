@@ -27,7 +27,7 @@ public final class PaddedValues extends ForwardingSystem {
     }
 
     /**
-     * A started system as the clients of the scenario see it.
+     * Returns a started system as the clients of the scenario see it.
      *
      * @throws IOException if the store does not take the scenario's values
      */
@@ -78,7 +78,7 @@ public final class PaddedValues extends ForwardingSystem {
         };
     }
 
-    /** Unknown, because a store also bounds its history in bytes. */
+    /** Returns 0 for an unknown length, because a store also bounds its history in bytes. */
     @Override
     public long watchHistory() {
         return 0;
@@ -121,7 +121,10 @@ public final class PaddedValues extends ForwardingSystem {
         return stored == null ? null : size.plain(stored);
     }
 
-    /** Clients return what is not a number as text, and a string of JSON with its quotes. */
+    /**
+     * Returns the data with each padded text turned back into its number. Clients return what is not a number as text,
+     * and a string of JSON with its quotes.
+     */
     private static @Nullable Object numbers(@Nullable Object data, ValueSize size) {
         if (data instanceof String text) {
             boolean isQuoted = text.startsWith("\"Z") && text.endsWith("\"");

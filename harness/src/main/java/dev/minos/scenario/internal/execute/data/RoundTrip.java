@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Stores padded values under new keys of a healthy cluster, and reads them back. Belongs to one thread. */
+/** Stores padded values under new keys of a healthy cluster, and reads them back. An instance belongs to one thread. */
 public final class RoundTrip implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final Duration RECOVERY = Duration.ofSeconds(10);
@@ -65,7 +65,7 @@ public final class RoundTrip implements AutoCloseable {
         return result;
     }
 
-    /** Whether no node has crashed, and all are ready or soon will be. */
+    /** Returns whether no node has crashed, and all are ready or soon will be. */
     boolean isWhole() {
         return Waiting.until(() -> !system.crashes().isEmpty() || system.isReady(), RECOVERY)
                 && system.crashes().isEmpty();
@@ -122,7 +122,7 @@ public final class RoundTrip implements AutoCloseable {
         return Result.DAMAGED;
     }
 
-    /** Only a definite failure lets the next node have the same request. */
+    /** Sends a request to the nodes in turn. Only a definite failure lets the next node have the same request. */
     private Reply send(Request request) {
         for (int left = nodes.size(); ; ) {
             Reply reply = clients.computeIfAbsent(nodes.get(0), node -> system.client(node, PATIENCE))

@@ -55,7 +55,7 @@ public record ValueLimits(Set<Capability> capabilities, Map<Way, Integer> bytes,
             return ValueSize.bytes(settings.getOrDefault(key, ""));
         }
 
-        /** Several values also need room for their keys and separators. */
+        /** Returns the bytes that one value may have. Several values also need room for their keys and separators. */
         int share(int bytes) {
             return together == 1 ? bytes : (int) Math.max(0, bytes / together - SMALLEST);
         }
@@ -106,7 +106,10 @@ public record ValueLimits(Set<Capability> capabilities, Map<Way, Integer> bytes,
         return good;
     }
 
-    /** The scenario with values of the harmful size; empty if its workload does not write in that way. */
+    /**
+     * Returns the scenario with values of the harmful size. The result is empty if its workload does not write in that
+     * way.
+     */
     public Optional<Scenario> withHarmfulValues(Scenario scenario) {
         Workload workload = scenario.workload();
         return Optional.ofNullable(harmful.get(Use.of(workload, capabilities).way))
@@ -114,14 +117,18 @@ public record ValueLimits(Set<Capability> capabilities, Map<Way, Integer> bytes,
                 .map(size -> Data.withValueSize(scenario, size, size));
     }
 
-    /** The largest {@code value-size} that is safe for the workload, up to 256 KiB; 0 if it cannot have one. */
+    /**
+     * Returns the largest {@code value-size} that is safe for the workload, up to 256 KiB, or 0 if it cannot have one.
+     */
     public int largest(Workload workload) {
         Use use = Use.of(workload, capabilities);
         int share = Math.min(LARGEST_VALUE, use.share(bytes.getOrDefault(use.way, 0)));
         return share >= SMALLEST && workload.kind().settingKeys().contains(ValueSize.KEY) ? share : 0;
     }
 
-    /** The largest {@code value-size} of the workload within the limit that a system states, if it states one. */
+    /**
+     * Returns the largest {@code value-size} of the workload within the limit that a system states, if it states one.
+     */
     public static int stated(StoreTraits traits, Workload workload) {
         Use use = Use.of(workload, traits.capabilities());
         int stated = stated(traits, use.way);
@@ -134,7 +141,10 @@ public record ValueLimits(Set<Capability> capabilities, Map<Way, Integer> bytes,
         return Objects.requireNonNullElse(traits.maxValueBytes(), traits.has(Capability.MINOS_NODE) ? own : UNSTATED);
     }
 
-    /** A store that refuses or interprets the values would look broken. One that damages only large values is broken. */
+    /**
+     * Refuses the run unless the store takes the workload's padded values. A store that refuses or interprets the
+     * values would look broken. One that damages only large values is broken.
+     */
     static void require(SystemUnderTest system, Workload workload) throws IOException, InterruptedException {
         Use use = Use.of(workload, system.capabilities());
         boolean ofLists = use.way == Way.TXN_APPEND;

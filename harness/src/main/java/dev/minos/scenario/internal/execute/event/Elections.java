@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds elections and new leaders in the nodes' statuses. A node is a new leader when it starts to claim the role, so a
- * deposed leader that keeps claiming it is none, also in stores without terms. Safe for use by many threads.
+ * deposed leader that keeps claiming it is none, also in stores without terms. The class is thread-safe.
  */
 final class Elections {
     /** One missing response may be the machine's load. */
@@ -64,7 +64,7 @@ final class Elections {
         };
     }
 
-    /** How often a leader was seen to raise its commit index. */
+    /** Returns how often a leader was seen to raise its commit index. */
     synchronized long commits() {
         return commits;
     }
@@ -72,7 +72,7 @@ final class Elections {
     /** Fires when this count rises while a node leads. */
     Events.Watch watchRise(Trigger trigger, LongSupplier count) {
         long before = count.getAsLong();
-        // It never fires, but tells the sampler that a trigger waits.
+        // This watch never fires, but tells the sampler that a trigger waits.
         Events.Watch armed = log.watch(trigger);
         return new Events.Watch() {
             @Override

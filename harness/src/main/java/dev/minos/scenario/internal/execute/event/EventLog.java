@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Records events and fires the triggers that wait for them. Safe for use by many threads. */
+/** Records events and fires the triggers that wait for them. The class is thread-safe. */
 final class EventLog {
     /** A burst of snapshot lines or file operations is recorded at this interval. */
     private static final long BURST_NANOS = Duration.ofMillis(250).toNanos();
@@ -52,12 +52,12 @@ final class EventLog {
         return watch;
     }
 
-    /** Whether a trigger is waiting for one of these. */
+    /** Returns whether a trigger is waiting for one of these events. */
     boolean awaits(Set<Event> events) {
         return watches.stream().anyMatch(watch -> watch.node.get() == null && events.contains(watch.trigger.event()));
     }
 
-    /** An event that lasts until {@link #ended}. */
+    /** Records the start of an event that lasts until {@link #ended}. */
     void began(Event event, String node, String detail) {
         ObjectNode line = line(event, node, detail).put("phase", "began");
         fire(event, node, detail, null);
@@ -69,7 +69,7 @@ final class EventLog {
     }
 
     /**
-     * An event without a known end. Log lines, steps and fsyncs are recorded only if they fire a trigger.
+     * Records an event without a known end. Log lines, steps and fsyncs are recorded only if they fire a trigger.
      *
      * @return whether a fault that it triggered without a delay has yet to strike
      */

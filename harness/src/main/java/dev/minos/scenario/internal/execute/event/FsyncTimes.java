@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** Records when each node's disk had an fsync, so that a story can tell that none had. Safe for use by many threads. */
+/** Records when each node's disk had an fsync, so that a story can tell that none had. The class is thread-safe. */
 final class FsyncTimes {
     /** A node with more is left out, as if its disk had not been observed. */
     private static final int MOST_OF_A_NODE = 100_000;

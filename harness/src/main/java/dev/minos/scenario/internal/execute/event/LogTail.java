@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** Reads the lines that are appended to a file from now on. Belongs to one thread at a time. */
+/** Reads the lines that are appended to a file from now on. An instance belongs to one thread at a time. */
 final class LogTail {
     private static final int LINE_BYTES = 4096;
     private static final int READ_BYTES = 1 << 20;
@@ -26,7 +26,7 @@ final class LogTail {
         this.seen = offset;
     }
 
-    /** The size of the file at the last look. */
+    /** Returns the size of the file at the last look. */
     long seen() {
         return seen;
     }
@@ -63,7 +63,7 @@ final class LogTail {
         return bytes.length == READ_BYTES;
     }
 
-    /** Negative while the file is absent or its host does not respond. */
+    /** Returns the size of the file, or -1 while the file is absent or its host does not respond. */
     private long size() {
         try {
             return Files.size(file);

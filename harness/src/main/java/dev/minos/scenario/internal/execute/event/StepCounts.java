@@ -14,7 +14,10 @@ final class StepCounts {
     private final ObjectNode earlier = JsonNodeFactory.instance.objectNode();
     private final ObjectNode steps = JsonNodeFactory.instance.objectNode();
 
-    /** No fault can strike at a step that came before the run, so such steps have a limit of their own. */
+    /**
+     * Records a step that came before the run. No fault can strike at a step that came before the run, so such steps
+     * have a limit of their own.
+     */
     synchronized void addEarlier(FileStep step) {
         if (earlier.size() < DiskSteps.MOST_STEPS) {
             earlier.putObject(step.text()).put("count", 0);

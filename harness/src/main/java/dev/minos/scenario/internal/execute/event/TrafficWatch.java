@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Guesses the leader of a store that does not report one: a leader sends every write to every other node, so it sends
- * the most bytes. A wrong guess only aims a fault elsewhere. Belongs to one thread.
+ * the most bytes. A wrong guess only aims a fault elsewhere. An instance belongs to one thread.
  */
 final class TrafficWatch implements Events.Watch {
     private static final long SAMPLE_NANOS = Duration.ofMillis(60).toNanos();

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The end of every run. With all faults healed and the clients stopped, the cluster must take writes, every node must
  * serve the workload's state, no acknowledged write may be missing, and the replicas must agree. Each step returns its
- * {@link Results}, and {@link #run} decides which of them count. Belongs to one thread.
+ * {@link Results}, and {@link #run} decides which of them count. An instance belongs to one thread.
  */
 public record FinalChecks(
         RunFacts facts, RunContext context, Supervisor supervisor, List<WriteModeCheck> modes, MachineLoad machine) {
@@ -40,7 +40,7 @@ public record FinalChecks(
     /** A result for later steps, which the verdict does not list. */
     private static final String READY = "ready";
 
-    /** The one wait for the nodes, whose result all workloads of a run share. Safe for use by many threads. */
+    /** The one wait for the nodes, whose result all workloads of a run share. The class is thread-safe. */
     public static final class Recovery {
         private final FinalChecks waiting;
         private @Nullable Results ready;
@@ -61,7 +61,10 @@ public record FinalChecks(
         Results make(Results earlier) throws IOException, InterruptedException;
     }
 
-    /** The used keys are written after the reads, to hide no loss, and not after a loss, which may explain a refusal. */
+    /**
+     * Returns the steps of the final checks in their order. The used keys are written after the reads, to hide no loss,
+     * and not after a loss, which may explain a refusal.
+     */
     private List<Step> steps(Clients clients, Recovery recovery) {
         History ofClients = context.history();
         UsedKeys used = new UsedKeys(context, ofClients);
@@ -92,7 +95,9 @@ public record FinalChecks(
         return steps;
     }
 
-    /** A node that exits amid the reads must recover intact too, so they are then repeated once. */
+    /**
+     * Makes the final reads. A node that exits amid the reads must recover intact too, so they are then repeated once.
+     */
     private Results read(int clientOperations, Results earlier, AtomicLong exitsRead)
             throws IOException, InterruptedException {
         for (boolean isFirst = true; ; isFirst = false) {
@@ -150,7 +155,10 @@ public record FinalChecks(
         return results(Results.NONE, why, 0, 0);
     }
 
-    /** A failure in a workload's own words need not rest on the nodes' time. */
+    /**
+     * Returns whether a note reports a missed deadline. A failure in a workload's own words need not rest on the nodes'
+     * time.
+     */
     private static boolean isMissedDeadline(Note result) {
         return result.effect() == Effect.LATE && result.kind() != Clause.Kind.OTHER;
     }

@@ -23,15 +23,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tests whether the healed cluster takes writes again. Some node must accept each of several keys. If the healthy cluster
- * accepted writes at every node, each must accept one again. Belongs to one thread, and may ask each node on
- * a thread of its own.
+ * Tests whether the healed cluster takes writes again. Some node must accept each of several keys. If the healthy
+ * cluster accepted writes at every node, each must accept one again. An instance belongs to one thread, and may ask
+ * each node on a thread of its own.
  */
 final class FinalWrites {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     /** A node that takes so long to refuse is waiting for a timeout, and the others probably would too. */
     private static final Duration SLOW_REFUSAL = Duration.ofSeconds(1);
-    /** So many that every shard of a cluster has one. */
+    /** The keys to write, which are enough for every shard of a cluster to have one. */
     private static final List<String> KEYS =
             IntStream.range(0, 16).mapToObj(i -> ClientContext.PROBE_PREFIX + i).toList();
 

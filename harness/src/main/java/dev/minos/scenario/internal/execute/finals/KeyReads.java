@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The latest response of each node, in each mode, to the final reads of one key. Safe for use by many threads. */
+/** The latest response of each node, in each mode, to the final reads of one key. The class is thread-safe. */
 final class KeyReads {
     final String key;
 
@@ -33,9 +33,9 @@ final class KeyReads {
     private final List<String> modes;
     /** A later failure does not remove a response, so silence excuses nothing. */
     private final Map<Source, Response> responses = new HashMap<>();
-    /** Of the sources whose last attempt failed. */
+    /** The failure of each source whose last attempt failed. */
     private final Map<Source, Failure> failures = new HashMap<>();
-    /** Those that have responded in this round. */
+    /** The sources that have responded in this round. */
     private final Set<Source> current = new HashSet<>();
 
     record Source(String mode, String node) {}
@@ -80,7 +80,7 @@ final class KeyReads {
         return failures.containsKey(source);
     }
 
-    /** Whether the source owes a response. */
+    /** Returns whether the source owes a response. */
     synchronized boolean awaits(Source source) {
         Failure failure = failures.get(source);
         boolean anyWillDo = scope == ReadBack.Scope.ANY_NODE || (failure != null && failure.isByDesign);
@@ -89,12 +89,12 @@ final class KeyReads {
                 && (!anyWillDo || in(source.mode).isEmpty());
     }
 
-    /** Whether the source must be asked even if there is no time left for new keys. */
+    /** Returns whether the source must be asked even if there is no time left for new keys. */
     synchronized boolean needs(Source source) {
         return modes.contains(source.mode) && (refuses(source) || seemsLost() || divergence() != null);
     }
 
-    /** A request that no node supports is owed by none. */
+    /** Returns whether the source has failed a read that it owes. A request that no node supports is owed by none. */
     private boolean refuses(Source source) {
         Failure failure = failures.get(source);
         return failure != null
@@ -102,19 +102,19 @@ final class KeyReads {
                 && !(failure.reply.isUnsupported() && in(source.mode).isEmpty());
     }
 
-    /** Whether it seems lost, and every node has responded at some time. */
+    /** Returns whether the key seems lost, and every node has responded at some time. */
     synchronized boolean mayBeLost() {
         return seemsLost() && nodes.stream().noneMatch(node -> refuses(new Source(strongestMode(), node)));
     }
 
-    /** By node. */
+    /** Returns the responses in one mode, by node. */
     private Map<String, Response> in(String mode) {
         Map<String, Response> found = new LinkedHashMap<>();
         nodes.forEach(node -> found.compute(node, (same, none) -> responses.get(new Source(mode, node))));
         return found;
     }
 
-    /** The writes that every response in the strongest mode lacks. */
+    /** Returns the writes that every response in the strongest mode lacks. */
     synchronized List<Operation> missing() {
         return in(strongestMode()).values().stream()
                 .map(Response::lacks)
@@ -132,7 +132,10 @@ final class KeyReads {
         return !in(strongestMode()).isEmpty();
     }
 
-    /** Null unless every node has responded in this round; another might still have the writes. */
+    /**
+     * Returns the loss of the key's writes, or null if none is missing. It is also null until every node has responded
+     * in this round, because another node might still have the writes.
+     */
     synchronized LostWrites.@Nullable Key loss() {
         List<Operation> lost = missing();
         if (lost.isEmpty() || !nodes.stream().allMatch(node -> current.contains(new Source(strongestMode(), node)))) {
@@ -152,7 +155,7 @@ final class KeyReads {
                         + instead + ".");
     }
 
-    /** A read that has never succeeded, as a clause; null if there is none. */
+    /** Returns a read that has never succeeded, as a clause, or null if there is none. */
     synchronized @Nullable String refusal() {
         for (String mode : modes) {
             for (String node : nodes) {
@@ -165,7 +168,7 @@ final class KeyReads {
         return null;
     }
 
-    /** Where the nodes have not converged, as a clause; null if they have. */
+    /** Returns where the nodes have not converged, as a clause, or null if they have. */
     synchronized @Nullable String divergence() {
         return scope == ReadBack.Scope.ANY_NODE
                 ? null

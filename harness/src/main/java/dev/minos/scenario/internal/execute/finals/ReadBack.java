@@ -50,9 +50,9 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #run} belongs to one thread and is called once. It asks each node on threads of its own.
  */
 public final class ReadBack {
-    /** For each node's first reads in one mode. */
+    /** The time for each node's first reads in one mode. */
     public static final Duration READING = Duration.ofSeconds(30);
-    /** For a write to reappear where reads are not meant to lag. */
+    /** The time for a write to reappear where reads are not meant to lag. */
     private static final Duration REAPPEARING = Duration.ofSeconds(10);
 
     /** An episode waits so long for a write that every linearizable read lacks, which is a violation either way. */
@@ -70,11 +70,11 @@ public final class ReadBack {
 
     /** Which nodes must return a key. */
     public enum Scope {
-        /** All, in the workload's modes and in those that show replicas. */
+        /** All nodes must return the key, in the workload's modes and in those that show replicas. */
         EVERY_NODE,
-        /** One, in the strongest mode. The others are asked if it lacks a write. */
+        /** One node must return the key, in the strongest mode. The others are asked if it lacks a write. */
         ANY_NODE,
-        /** All, only in the modes that show replicas, and outside the history. */
+        /** All nodes must return the key, but only in the modes that show replicas, and outside the history. */
         REPLICAS
     }
 
@@ -93,7 +93,7 @@ public final class ReadBack {
             @Nullable String refusal,
             @Nullable String divergence,
             @Nullable String violation) {
-        /** What the nodes did not do in their time. */
+        /** Returns what the nodes did not do in their time. */
         public List<Clause> late(Duration time) {
             String differ = "the replicas still differ " + time.toSeconds() + " s after the last write: ";
             return Stream.concat(
@@ -109,7 +109,7 @@ public final class ReadBack {
     private final ClientLog log;
     private final List<KeyReads> keys = new ArrayList<>();
     private final List<Source> sources = new ArrayList<>();
-    /** By mode, the keys whose reads belong in the history. */
+    /** The keys whose reads belong in the history, by mode. */
     private final Map<String, Set<String>> ownKeys = new HashMap<>();
 
     /** The number of sessions at each node. Outside a search it is at most that of the clients, which the store accepts. */
@@ -169,7 +169,7 @@ public final class ReadBack {
         }
     }
 
-    /** A loss that linearizable reads prove then ends the waits of the run, whose other checks are not made. */
+    /** Makes a loss that linearizable reads prove end the waits of the run, whose other checks are then not made. */
     ReadBack endingAtLoss() {
         endsAtLoss = true;
         return this;
@@ -245,7 +245,7 @@ public final class ReadBack {
         return key.loss() != null && context.guarantee(key.strongestMode()).impliesLinearizability();
     }
 
-    /** In a run that has failed, only a loss is still worth waiting for. */
+    /** Returns the keys that must be read again. In a run that has failed, only a loss is still worth waiting for. */
     private List<KeyReads> open(List<KeyReads> some) {
         boolean isDecided = context.isDecided();
         return some.stream()
@@ -253,7 +253,10 @@ public final class ReadBack {
                 .toList();
     }
 
-    /** A wait for service shares the cluster's deadline. A loss or a divergence is proved only after the whole time. */
+    /**
+     * Returns how long to keep asking for a key. A wait for service shares the cluster's deadline. A loss or a
+     * divergence is proved only after the whole time.
+     */
     private Duration patience(KeyReads key) {
         if (!key.seemsLost() && key.divergence() == null) {
             return context.timeLeft();
@@ -283,7 +286,10 @@ public final class ReadBack {
                 .collect(Collectors.toCollection(ConcurrentLinkedQueue::new)));
     }
 
-    /** Each reader of a source is a new process of the history, so it owes no other a newer value. */
+    /**
+     * Reads keys at all nodes in parallel. Each reader of a source is a new process of the history, so it owes no other
+     * a newer value.
+     */
     private void atEveryNode(Function<Source, Queue<KeyReads>> work) throws InterruptedException {
         List<Callable<Object>> calls = new ArrayList<>();
         Map<Source, Queue<KeyReads>> queues = new ConcurrentHashMap<>();

@@ -67,7 +67,7 @@ record Results(List<Note> all, LostWrites lost) {
         return !lost.isEmpty() || isLate() || all.stream().anyMatch(one -> one.effect() == Effect.STORE_FAILED);
     }
 
-    /** Whether a note of this check keeps the run from passing. */
+    /** Returns whether a note of this check keeps the run from passing. */
     boolean hasObjection(String check) {
         return all.stream()
                 .anyMatch(one -> one.check().equals(check)

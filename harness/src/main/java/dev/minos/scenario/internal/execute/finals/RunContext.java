@@ -42,7 +42,7 @@ public final class RunContext extends ClientContext {
         super(workload, system, recorder, state, needs, settleWithin, writeOnceInterval, otherReads);
     }
 
-    /** Clients that keep to the workload's keys. */
+    /** Creates the context of clients that keep to the workload's keys. */
     public RunContext(
             Workload workload,
             SystemUnderTest system,

@@ -28,8 +28,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tests whether the keys that clients have used take writes again. New keys do not show that the old ones are locked, or
- * that their shard is down. Belongs to one thread.
+ * Tests whether the keys that clients have used take writes again. New keys do not show that the old ones are locked,
+ * or that their shard is down. An instance belongs to one thread.
  */
 final class UsedKeys {
     private static final int MOST = 100;
@@ -74,7 +74,7 @@ final class UsedKeys {
         return null;
     }
 
-    /** Null unless the mode has committed writes, and none of its latest attempts. */
+    /** Returns a clause if the mode has committed writes but none of its latest attempts, and otherwise null. */
     private @Nullable String whyStuck(String mode) {
         History history = context.history();
         int failures = 0;
@@ -92,7 +92,10 @@ final class UsedKeys {
         return null;
     }
 
-    /** Only the repeated attempts count against the deadline, so that a slow store is not blamed for the number of keys. */
+    /**
+     * Writes each key that owes a write. Only the repeated attempts count against the deadline, so that a slow store is
+     * not blamed for the number of keys.
+     */
     private Results writeAgain(WorkloadState state) throws InterruptedException {
         nodes.addAll(context.system().members());
         long deadline = System.nanoTime()
@@ -113,8 +116,9 @@ final class UsedKeys {
     }
 
     /**
-     * A key owes no write if its latest was acknowledged and began after the last fault, or if its mode has never
-     * committed one. The keys that failed most come first, and then those that were used last.
+     * Returns the keys that owe a write. A key owes no write if its latest was acknowledged and began after the last
+     * fault, or if its mode has never committed one. The keys that failed most come first, and then those that were
+     * used last.
      */
     private List<Owed> owed(WorkloadState state) {
         Map<String, Owed> owed = new LinkedHashMap<>();
@@ -155,7 +159,7 @@ final class UsedKeys {
                 .record(ClientSession.Invocation.of(write), at.node(), () -> at.send(write), Reply::result);
     }
 
-    /** Null if some node accepts the write. That node is asked first for the next key. */
+    /** Returns why no node accepts the write, or null if some node does. That node is asked first for the next key. */
     private @Nullable String refusal(WorkloadState state, Owed owed, Session session) {
         String error = null;
         for (int left = nodes.size(); left > 0 && !context.isInterrupted(); left--) {

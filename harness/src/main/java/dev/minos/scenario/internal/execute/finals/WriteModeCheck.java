@@ -26,7 +26,7 @@ public record WriteModeCheck(
     private static final String OTHER_SYMPTOM = "violation in %s of the write mode '%s'";
     private static final String LINEARIZABILITY_SYMPTOM = "linearizability " + OTHER_SYMPTOM;
 
-    /** The result of a run that cannot read its writes back. */
+    /** Returns the result of a run that cannot read its writes back. */
     WriteModeResult unchecked() {
         return new WriteModeResult(mode.name(), mode.durable(), acknowledged, 0, List.of());
     }
@@ -53,7 +53,10 @@ public record WriteModeCheck(
         return counted.and(reads.ofNodes(read)).and(violations(context, scenario::expected));
     }
 
-    /** The first in the reads of a mode's history. Where its writes may be lost, only an unwritten value is one. */
+    /**
+     * Returns the first violation in the reads of a mode's history. Where the mode's writes may be lost, only an
+     * unwritten value is a violation.
+     */
     private Results violations(ClientContext context, Function<String, Expectation> expected) {
         History history = recorder.snapshot();
         Judge judge = new Judge(context.workload(), Judge.OPTIONS, null);

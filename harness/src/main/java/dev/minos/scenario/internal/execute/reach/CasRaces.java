@@ -4,8 +4,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Counts the CAS that overlapped another on the same key and expected value, where one of the two succeeded. The success
- * proves that the value was current. It remembers few requests, so the count is a lower bound. Not thread-safe.
+ * Counts the CAS that overlapped another on the same key and expected value, where one of the two succeeded. The
+ * success proves that the value was current. It remembers few requests, so the count is a lower bound. The class is not
+ * thread-safe.
  */
 final class CasRaces {
     private static final int REMEMBERED = 128;

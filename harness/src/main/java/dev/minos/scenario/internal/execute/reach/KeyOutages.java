@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the keys that take no write while others do, such as those of one shard. Safe for use by many threads.
+ * Finds the keys that take no write while others do, such as those of one shard. The class is thread-safe.
  *
  * <p>A key may simply not have been chosen while it could be served, so only failures are evidence. One counts if its
  * node has served another write since the last, which rules out elections and nodes that are cut off. Every node that
@@ -35,9 +35,9 @@ public final class KeyOutages {
 
     private final LongSupplier clock;
     private final Predicate<Invocation> isWrite;
-    /** By node, when writes of its clients were acknowledged: the last in each {@link #GRAIN_NANOS}. */
+    /** The times at which writes of each node's clients were acknowledged: the last in each {@link #GRAIN_NANOS}. */
     private final Map<String, NavigableSet<Long>> served = new HashMap<>();
-    /** By key. */
+    /** The outages that have not ended, by key. */
     private final Map<String, Outage> ongoing = new HashMap<>();
 
     private final List<Outage> ended = new ArrayList<>();
@@ -47,7 +47,7 @@ public final class KeyOutages {
         this.isWrite = isWrite;
     }
 
-    /** An operation of the client of the node {@code home} has just completed. */
+    /** Records that an operation of the client of the node {@code home} has just completed. */
     public synchronized void completed(Invocation operation, String home, Reply reply) {
         if (operation.key() == null || !isWrite.test(operation) || Sends.isWithheld(reply.outcome(), reply.error())) {
             return;
@@ -74,7 +74,7 @@ public final class KeyOutages {
         }
     }
 
-    /** To be called when no client runs any more. */
+    /** Returns all outages. No client may be running any more. */
     public synchronized List<Liveness.KeyOutage> all() {
         return Stream.<Liveness.KeyOutage>concat(ended.stream(), ongoing.values().stream())
                 .toList();

@@ -7,8 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the leader that acknowledges writes. An election alone is no failover. Nor is a write: a deposed primary may keep
- * claiming its role and acknowledging, so only a newer claim replaces one that still stands. Not thread-safe.
+ * Finds the leader that acknowledges writes. An election alone is no failover. Nor is a write: a deposed primary may
+ * keep claiming its role and acknowledging, so only a newer claim replaces one that still stands. The class is not
+ * thread-safe.
  */
 final class Leadership {
     private final Map<String, NodeStatus> statuses = new HashMap<>();
@@ -30,7 +31,9 @@ final class Leadership {
         }
     }
 
-    /** Whether this write, which a follower may have forwarded, completes a failover. */
+    /**
+     * Records an acknowledged write, which a follower may have forwarded, and returns whether it completes a failover.
+     */
     boolean acknowledged(String node, long invokedNanos) {
         Claim claim = behind(node);
         Claim before = serving;
@@ -44,7 +47,10 @@ final class Leadership {
         return !claim.node().equals(before.node());
     }
 
-    /** The leader that gets this node's writes. If it names none, that is the newest, unless it led last itself. */
+    /**
+     * Returns the leader that gets this node's writes. If the node names none, that is the newest leader, unless the
+     * node itself led last.
+     */
     private @Nullable Claim behind(String node) {
         NodeStatus status = statuses.get(node);
         if (status != null && (status.leads() || status.leader() != null)) {
@@ -53,17 +59,20 @@ final class Leadership {
         return status != null && serving != null && serving.node().equals(node) ? null : newest();
     }
 
-    /** A fault has stopped the node, so a client of it that is still served has found another. */
+    /** Records that a fault has stopped the node. A client of it that is still served has found another node. */
     void stopped(String node) {
         statuses.remove(node);
     }
 
-    /** A fault has taken this leader away. It is the one to replace, even if it has not acknowledged a write yet. */
+    /**
+     * Records that a fault has taken this leader away. It is the one to replace, even if it has not acknowledged a
+     * write yet.
+     */
     void lose(Claim leader) {
         serving = leader;
     }
 
-    /** The leader that the next failover replaces. */
+    /** Returns the leader that the next failover replaces. */
     @Nullable
     Claim serving() {
         return serving;

@@ -16,12 +16,12 @@ public record Rounds(List<List<Boolean>> effects) {
         return effects.size();
     }
 
-    /** Those in which every step took effect. */
+    /** Returns the number of rounds in which every step took effect. */
     long complete() {
         return effects.stream().filter(round -> !round.contains(false)).count();
     }
 
-    /** A clause for each step that took effect in no round. */
+    /** Returns a clause for each step that took effect in no round. */
     List<String> idleSteps(Plan plan) {
         return IntStream.range(0, plan.steps().size())
                 .filter(step -> effects.stream().noneMatch(round -> round.get(step)))

@@ -151,17 +151,17 @@ public final class Situations {
         return away;
     }
 
-    /** See {@link Takeover#isSilent}. */
+    /** Returns {@link Takeover#isSilent}, or false if no takeover is followed. */
     synchronized boolean isSilent() {
         return takeover != null && takeover.isSilent();
     }
 
-    /** See {@link Takeover#isInDoubt}. */
+    /** Returns {@link Takeover#isInDoubt}, or false if no takeover is followed. */
     synchronized boolean isInDoubt() {
         return takeover != null && takeover.isInDoubt();
     }
 
-    /** See {@link Takeover#stoppedKey}. */
+    /** Returns {@link Takeover#stoppedKey}, or null if no takeover is followed. */
     synchronized @Nullable String stoppedKey() {
         return takeover == null ? null : takeover.stoppedKey();
     }

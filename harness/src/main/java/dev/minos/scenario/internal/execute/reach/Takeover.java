@@ -13,13 +13,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes a failover from what clients see: keys that had stopped taking writes take them again while a node is still
- * away. The clients of that node say nothing about this. Not thread-safe.
+ * Recognizes a failover from what clients see: keys that had stopped taking writes take them again while a node is
+ * still away. The clients of that node say nothing about this. The class is not thread-safe.
  */
 final class Takeover {
     /** A shorter run of failures may be contention, or a broken connection. */
     private static final long LEAST_STOP_NANOS = Duration.ofMillis(300).toNanos();
-    /** After so many writes without a sign of a stopped key, all keys are taken to be served. */
+    /** The number of writes without a sign of a stopped key after which all keys are taken to be served. */
     private static final int STEADY_WRITES = 20;
 
     private static final int LEAST_FAILURES = 3;
@@ -37,18 +37,18 @@ final class Takeover {
     private boolean isComplete;
     private long sinceNanos;
     private int signs;
-    /** Whether the signs are more than contention could explain. */
+    /** True if the signs of a stopped key are more than contention could explain. */
     private boolean hasStopped;
 
     private int served;
     private int servedInARow;
 
-    /** Those of one key since it was last served. */
+    /** The failures of one key since it was last served. */
     private static final class Failures {
         final long sinceNanos;
         final Set<String> nodes;
         long endNanos;
-        /** How many followed each other. Writes that contend fail together. */
+        /** How many failures followed each other. Writes that contend fail together. */
         int inTurn;
 
         Failures(long sinceNanos, Set<String> away) {
@@ -57,7 +57,7 @@ final class Takeover {
         }
     }
 
-    /** From now on, exactly these nodes are away. */
+    /** Records that exactly these nodes are away from now on. */
     void away(Set<String> nodes, long nanos) {
         isDisturbed = true;
         if (!nodes.equals(away)) {
@@ -73,7 +73,7 @@ final class Takeover {
         }
     }
 
-    /** Whether this write completes a failover. */
+    /** Records a write, and returns whether it completes a failover. */
     boolean completed(String key, String home, Reply reply, long invokedNanos, long nowNanos) {
         writers.add(home);
         if (!isDisturbed && !reply.decided()) {
@@ -118,12 +118,12 @@ final class Takeover {
         }
     }
 
-    /** Whether the other nodes have served next to no write since the nodes went away. */
+    /** Returns whether the other nodes have served next to no write since the nodes went away. */
     boolean isSilent() {
         return served < STEADY_WRITES;
     }
 
-    /** A key that still takes no write; null if none is known. */
+    /** Returns a key that still takes no write, or null if none is known. */
     @Nullable
     String stoppedKey() {
         return signs > 1 && servedInARow < STEADY_WRITES
@@ -131,7 +131,7 @@ final class Takeover {
                 : null;
     }
 
-    /** Whether a key has failed too seldom to tell if it has stopped. */
+    /** Returns whether a key has failed too seldom to tell if it has stopped. */
     boolean isInDoubt() {
         return failing.values().stream()
                 .anyMatch(failures -> refusing.isEmpty() || failures.nodes.containsAll(writers));

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The keys that one episode changed, and what its indeterminate requests may still store in them. It sees requests, not
- * the history, so it works for every workload. Safe for use by many threads.
+ * the history, so it works for every workload. The class is thread-safe.
  */
 final class ChangedKeys {
     /** Further keys are ignored. No key is ever dropped, so each one is known from its first change on. */
@@ -39,12 +39,12 @@ final class ChangedKeys {
         final Set<@Nullable Object> pending = new HashSet<>();
         /** The values that clients have tried to store with plain writes, whatever the outcome. */
         final Set<Object> written = new HashSet<>();
-        /** How a transaction reads it; null if no transaction wrote it. */
+        /** How a transaction reads the key; null if no transaction wrote it. */
         Transaction.@Nullable Kind readKind;
 
         private int acknowledged;
         private boolean isDeleted;
-        /** Whether it may change in a way that {@link #pending} does not show, such as by expiry. */
+        /** True if the key may change in a way that {@link #pending} does not show, such as by expiry. */
         private boolean isUnpredictable;
 
         private Key(String name) {
@@ -77,7 +77,7 @@ final class ChangedKeys {
         };
     }
 
-    /** A compare-and-set becomes the write of its value. */
+    /** Returns the request without the padding of its value. A compare-and-set becomes the write of its value. */
     private static Request unpadded(Request request, ValueSize size) {
         if (request instanceof Request.Cas cas) {
             return new Request.Write(cas.key(), size.plain(cas.value()));
@@ -134,7 +134,7 @@ final class ChangedKeys {
         return keys.size() < MAX_KEYS ? keys.computeIfAbsent(name, Key::new) : keys.getOrDefault(name, new Key(name));
     }
 
-    /** Keys with an acknowledged change: deleted, overwritten and write-once ones in turn. */
+    /** Returns keys with an acknowledged change: deleted, overwritten and write-once ones in turn. */
     synchronized List<Key> sample(int count, Random random) {
         List<Key> shuffled = new ArrayList<>(keys.values());
         shuffled.removeIf(key -> key.isUnpredictable || key.acknowledged == 0);

@@ -36,7 +36,7 @@ public final class ClusterLease extends ForwardingSystem {
     private final List<Scenario> earlier;
     private final KeySpace keys;
     private final List<UnexplainedResponses> unexplainedBefore;
-    /** Null if the cluster's scenarios do not reread each other's keys. */
+    /** The keys that earlier episodes left; null if the cluster's scenarios do not reread each other's keys. */
     private final @Nullable SettledKeys settled;
 
     private final ChangedKeys changed = new ChangedKeys();
@@ -66,24 +66,24 @@ public final class ClusterLease extends ForwardingSystem {
         this.settled = settled;
     }
 
-    /** Empty if the system is a cluster of the scenario's own. */
+    /** Returns the lease behind a system. The result is empty if the system is a cluster of the scenario's own. */
     public static Optional<ClusterLease> of(SystemUnderTest system) {
         return find(system, ClusterLease.class);
     }
 
-    /** The scenarios that ran on the cluster before, in order. */
+    /** Returns the scenarios that ran on the cluster before, in order. */
     public List<Scenario> earlier() {
         return earlier;
     }
 
-    /** To be called before the start. */
+    /** Adds the lease of a companion. It must be called before the start. */
     void add(ClusterLease companion) {
         companions.add(companion);
         isAlone = false;
         companion.isAlone = false;
     }
 
-    /** The leases of the scenario's {@linkplain Companion companions}, in order. They start with this one. */
+    /** Returns the leases of the scenario's {@linkplain Companion companions}, in order. They start with this one. */
     public List<ClusterLease> companions() {
         return List.copyOf(companions);
     }
@@ -92,12 +92,12 @@ public final class ClusterLease extends ForwardingSystem {
         return cluster.supervisor();
     }
 
-    /** The file that the node writes. */
+    /** Returns the file that the node writes. */
     public Path log(String node) {
         return Objects.requireNonNull(logs.get(node)).source();
     }
 
-    /** Where this scenario's part begins in the file that the node writes. */
+    /** Returns where this scenario's part begins in the file that the node writes. */
     public long logStart(String node) {
         return logStarts.getOrDefault(node, 0L);
     }
@@ -115,7 +115,10 @@ public final class ClusterLease extends ForwardingSystem {
         hasStarted = true;
     }
 
-    /** The cursor after the cluster's latest change, which a range scan reports; empty if none does. */
+    /**
+     * Returns the cursor after the cluster's latest change, which a range scan reports. The result is empty if none
+     * does.
+     */
     public static Optional<String> currentCursor(SystemUnderTest system) {
         Request scan = new Request.Page("-", null, 1, system.readModes().get(0).name());
         for (String node : system.members()) {
@@ -143,13 +146,16 @@ public final class ClusterLease extends ForwardingSystem {
         return keys.of(super.watch(node, keys.stored(prefix), from, patience));
     }
 
-    /** The changes of other workloads may displace any of this one's. */
+    /**
+     * Returns 0 beside other workloads, whose changes may displace any of this one's, and otherwise the store's own
+     * figure.
+     */
     @Override
     public long watchHistory() {
         return isAlone ? super.watchHistory() : 0;
     }
 
-    /** Only those since the lease began. */
+    /** Returns only the unexplained responses since the lease began. */
     @Override
     public List<UnexplainedResponses> unexplained() {
         return super.unexplained().stream()

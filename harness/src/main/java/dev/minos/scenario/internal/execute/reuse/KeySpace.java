@@ -25,7 +25,7 @@ record KeySpace(int number, boolean isNumeric) {
     private static final long NUMERIC_KEYS = 1_000_000;
     private static final Pattern NUMERIC = Pattern.compile("k\\d{1,6}");
 
-    /** The key in the store. */
+    /** Returns the key in the store. */
     String stored(String key) {
         if (!isNumeric) {
             return prefix() + key;
@@ -39,7 +39,10 @@ record KeySpace(int number, boolean isNumeric) {
         return number == 1 ? "" : "s" + number + "-";
     }
 
-    /** A key from outside the prefix is marked, so the checker cannot take it for one of this scenario. */
+    /**
+     * Returns the scenario's name for a key in the store. A key from outside the prefix is marked, so the checker
+     * cannot take it for one of this scenario.
+     */
     private String own(String stored) {
         return stored.startsWith(prefix()) ? stored.substring(prefix().length()) : "(foreign) " + stored;
     }

@@ -12,15 +12,15 @@ import java.nio.file.Path;
 
 /**
  * Splits one node's log among the scenarios that share the node. The process appends to one file all the time, and each
- * scenario gets a copy of its own lines. In a suite that file is the first scenario's, and is cut back in the end.
- * Belongs to one thread.
+ * scenario gets a copy of its own lines. In a suite that file is the first scenario's, and is cut back in the end. An
+ * instance belongs to one thread.
  */
 final class LogSplitter {
     private final Path source;
     private Path target;
     /** How many bytes of the source belong to a scenario already. */
     private long assigned;
-    /** How many belong to the first scenario. */
+    /** How many bytes of the source belong to the first scenario. */
     private long ofFirst;
 
     LogSplitter(Path source) {
@@ -28,7 +28,7 @@ final class LogSplitter {
         this.target = source;
     }
 
-    /** The lines after the last {@link #flush} go to this file. */
+    /** Sends the lines after the last {@link #flush} to this file. */
     void continueIn(Path file) throws IOException {
         Files.createDirectories(file.getParent());
         Files.write(file, new byte[0]);

@@ -31,7 +31,7 @@ public final class ReusePolicy {
 
     private ReusePolicy() {}
 
-    /** Whether {@code next} may run on the cluster of {@code previous}, if that ends as expected. */
+    /** Returns whether {@code next} may run on the cluster of {@code previous}, if that ends as expected. */
     public static boolean canShare(Scenario previous, Scenario next) {
         return isShareable(previous)
                 && isShareable(next)
@@ -57,7 +57,7 @@ public final class ReusePolicy {
                         .allMatch(fault -> FaultKind.of(fault).remains() == Remains.NOTHING);
     }
 
-    /** Whether an episode may run on the cluster of these, if that is whole again. */
+    /** Returns whether an episode may run on the cluster of the earlier ones, if that cluster is whole again. */
     public static boolean canFollow(List<Scenario> earlier, Scenario next) {
         Scenario first = earlier.get(0);
         return first.nodes() == next.nodes()
@@ -73,7 +73,10 @@ public final class ReusePolicy {
                         && earlier.stream().anyMatch(one -> one.needs().contains(Need.CLOCK)));
     }
 
-    /** Its keys must take a prefix, and neither its end nor its success may depend on showing a violation. */
+    /**
+     * Returns whether a scenario can run beside others. Its keys must take a prefix, and neither its end nor its
+     * success may depend on showing a violation.
+     */
     public static boolean canAccompany(Scenario scenario) {
         return kind(scenario).takesFreshKeys()
                 && !hasNumericKeys(scenario)
@@ -83,7 +86,10 @@ public final class ReusePolicy {
                         .noneMatch(mode -> scenario.expected(mode) == Expectation.VIOLATION);
     }
 
-    /** A Maelstrom program is started for one task, and with the guarantee that it claims. */
+    /**
+     * Returns the settings on which episodes of one cluster must agree. A Maelstrom program is started for one task,
+     * and with the guarantee that it claims.
+     */
     private static List<String> protocol(Scenario scenario) {
         return Stream.of("task", "levels")
                 .filter(setting -> hasNumericKeys(scenario))
@@ -91,7 +97,7 @@ public final class ReusePolicy {
                 .toList();
     }
 
-    /** The faults of an episode that a cluster cannot take which was started for others. */
+    /** Returns the faults of an episode that a cluster cannot take which was started for others. */
     public static List<Fault> unsupported(SystemUnderTest system, List<Fault> startedFor, Scenario episode) {
         Set<Need> given =
                 startedFor.stream().flatMap(fault -> fault.needs().stream()).collect(Collectors.toSet());
@@ -102,7 +108,10 @@ public final class ReusePolicy {
                 .toList();
     }
 
-    /** File operations are visible only on disks that the cluster was started with. */
+    /**
+     * Returns whether the cluster shows the events that the episode's triggers wait for. File operations are visible
+     * only on disks that the cluster was started with.
+     */
     public static boolean seesEvents(SystemUnderTest system, Scenario episode) {
         return episode.triggers().stream().noneMatch(trigger -> trigger.needs().contains(Need.DISK))
                 || system.nodes().stream().allMatch(node -> system.cluster().disk(node) != null);

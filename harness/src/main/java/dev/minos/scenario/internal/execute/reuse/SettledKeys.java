@@ -32,11 +32,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys that earlier episodes left on a cluster, which each later episode reads again. Belongs to one thread.
+ * Keys that earlier episodes left on a cluster, which each later episode reads again. An instance belongs to one
+ * thread.
  *
- * <p>A key is settled by a linearizable read after its episode's clients have stopped. No later episode uses the key, so
- * every later linearizable read must return the same value, or that of an indeterminate request of its episode. Nothing
- * is claimed of a store without a linearizable mode, and an episode that tolerates loss unsettles all keys.
+ * <p>A key is settled by a linearizable read after its episode's clients have stopped. No later episode uses the key,
+ * so every later linearizable read must return the same value, or that of an indeterminate request of its episode.
+ * Nothing is claimed of a store without a linearizable mode, and an episode that tolerates loss unsettles all keys.
  */
 final class SettledKeys {
     /** Keys that an episode settles. The next one rereads these, and as many older ones. */
@@ -116,10 +117,13 @@ final class SettledKeys {
         return Rereads.NONE;
     }
 
-    /** Null if the system has none, or the episode does not require that acknowledged writes survive. */
+    /**
+     * Returns a linearizable read mode, or null if the system has none or the episode does not require that
+     * acknowledged writes survive.
+     */
     private static @Nullable String linearizableMode(Workload workload, Scenario episode) {
         boolean showsViolation = LossProof.isIntended(episode, workload);
-        // For a mode that the episode does not use, such as beside a set that may lose elements.
+        // These modes decide for a mode that the episode does not use, such as beside a set that may lose elements.
         List<String> checked = workload.modes().stream()
                 .filter(mode -> workload.role(mode) != ReadMode.Role.NODE_LOCAL)
                 .toList();
@@ -164,7 +168,8 @@ final class SettledKeys {
     }
 
     /**
-     * Replicas are read under the same condition, and have the same time, as in the final reads.
+     * Reads settled keys at the replicas, and returns a clause about those that still lag. Replicas are read under the
+     * same condition, and have the same time, as in the final reads.
      *
      * @param violations gets a value that no lag explains
      */
@@ -251,7 +256,10 @@ final class SettledKeys {
             return values.contains(key.value);
         }
 
-        /** Goes on while {@code onOk} is true, and until a read fails, since each failure may take a whole timeout. */
+        /**
+         * Reads keys at a node while {@code onOk} is true, and until a read fails, since each failure may take a whole
+         * timeout.
+         */
         void read(String node, List<Settled> keys, @Nullable String local, BiPredicate<Settled, Reply> onOk) {
             if (keys.isEmpty()) {
                 return;

@@ -35,7 +35,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster that consecutive scenarios use in turn, which saves their start-up and warm-up. Belongs to one thread.
+ * A cluster that consecutive scenarios use in turn, which saves their start-up and warm-up. An instance belongs to one
+ * thread.
  *
  * <p>The nodes of a suite live in the first scenario's directory, those of episodes in one of
  * their own. After {@link #close} every run directory looks as if its scenario had had a cluster of its own: it has the
@@ -54,7 +55,7 @@ public final class SharedCluster extends ForwardingSystems implements AutoClosea
 
     private final List<Scenario> scenarios = new ArrayList<>();
     private final Map<String, LogSplitter> logs = new LinkedHashMap<>();
-    /** Null in a suite. */
+    /** The directory in which the nodes of episodes live; null in a suite. */
     private final @Nullable RunDirectory ownHome;
 
     private final @Nullable SettledKeys settled;
@@ -70,28 +71,28 @@ public final class SharedCluster extends ForwardingSystems implements AutoClosea
 
     private record Use(ClusterLease lease, RunDirectory directory) {}
 
-    /** For the scenarios of a suite. */
+    /** Creates a cluster for the scenarios of a suite. */
     public SharedCluster(Systems systems) {
         super(systems);
         this.ownHome = null;
         this.settled = null;
     }
 
-    /** For episodes, which reread each other's keys. Whatever is in {@code home} is deleted. */
+    /** Creates a cluster for episodes, which reread each other's keys. Whatever is in {@code home} is deleted. */
     public SharedCluster(Systems systems, RunDirectory home) {
         super(systems);
         this.ownHome = home;
         this.settled = new SettledKeys();
     }
 
-    /** The next scenario has these companions. */
+    /** Sets the companions of the next scenario. */
     public void expect(List<Companion> next) {
         companions = List.copyOf(next);
         // The first key space has no prefix, so its scans would show the keys of the others.
         keySpaces = Math.max(keySpaces, next.isEmpty() ? 0 : 1);
     }
 
-    /** The cluster for one scenario; the first call makes it. */
+    /** Returns a lease of the cluster for one scenario. The first call makes the cluster. */
     @Override
     public SystemUnderTest make(Scenario scenario, RunDirectory directory) throws IOException {
         lastPassed = false;
@@ -109,7 +110,7 @@ public final class SharedCluster extends ForwardingSystems implements AutoClosea
         return lease;
     }
 
-    /** The first scenario measures it, beside the keys of every lease. */
+    /** Returns the cluster's baseline, which the first scenario measures beside the keys of every lease. */
     @Override
     public Baseline baseline(SystemUnderTest lease, Scenario scenario, BooleanSupplier stopped) {
         if (baseline == null) {
@@ -141,12 +142,12 @@ public final class SharedCluster extends ForwardingSystems implements AutoClosea
         }
     }
 
-    /** The scenarios that have leased the cluster so far, in order. */
+    /** Returns the scenarios that have leased the cluster so far, in order. */
     public List<Scenario> scenarios() {
         return List.copyOf(scenarios);
     }
 
-    /** Null before the first lease. */
+    /** Returns the shared system, or null before the first lease. */
     @Nullable
     public SystemUnderTest system() {
         return running == null ? null : running.system;
@@ -163,7 +164,10 @@ public final class SharedCluster extends ForwardingSystems implements AutoClosea
         return Map.copyOf(logs);
     }
 
-    /** Whether a node has crashed since the last scenario passed. The next scenario on this cluster reports that. */
+    /**
+     * Returns whether a node has crashed since the last scenario passed. The next scenario on this cluster reports
+     * that.
+     */
     public boolean hasUnjudgedFailure() {
         Running cluster = running;
         if (cluster == null || !lastPassed) {
@@ -187,12 +191,14 @@ public final class SharedCluster extends ForwardingSystems implements AutoClosea
         return logs.values().stream().mapToLong(LogSplitter::assigned).sum();
     }
 
-    /** The scenario of the last lease has ended, in a suite. */
+    /** Records that the scenario of the last lease has ended, in a suite. */
     public void ended(RunResult result) {
         passed(result.conclusion() == Conclusion.EXPECTED);
     }
 
-    /** An episode and its companions have ended. Those that only proved too little leave a usable cluster. */
+    /**
+     * Records that an episode and its companions have ended. Those that only proved too little leave a usable cluster.
+     */
     public void ended(List<RunResult> results) {
         ClusterLease lease = Objects.requireNonNull(last).lease;
         Set<Cause> harmless = Set.of(Cause.NONE, Cause.INCONCLUSIVE, Cause.VIOLATION_NOT_SHOWN);
@@ -212,13 +218,16 @@ public final class SharedCluster extends ForwardingSystems implements AutoClosea
         return lastPassed;
     }
 
-    /** Whether the next scenario of a suite is to run here: nothing could change its result, or it must report a crash. */
+    /**
+     * Returns whether the next scenario of a suite is to run here: nothing could change its result, or it must report a
+     * crash.
+     */
     public boolean isKept() {
         SystemUnderTest system = system();
         return system != null && lastPassed && (system.unexplained().isEmpty() || hasUnjudgedFailure());
     }
 
-    /** What is wrong with the cluster now; null if every node runs and serves and no fault is active. */
+    /** Returns what is wrong with the cluster now, or null if every node runs and serves and no fault is active. */
     public @Nullable String problem() {
         SystemUnderTest system = system();
         if (system == null) {
@@ -272,7 +281,10 @@ public final class SharedCluster extends ForwardingSystems implements AutoClosea
         }
     }
 
-    /** The directory of an episode that passed may be gone by now. */
+    /**
+     * Moves the cluster's files to the last episode if that did not pass. The directory of an episode that passed may
+     * be gone by now.
+     */
     private void completeEpisode(RunDirectory home, Use use) throws IOException {
         if (!lastPassed) {
             for (Map.Entry<String, LogSplitter> log : logs.entrySet()) {

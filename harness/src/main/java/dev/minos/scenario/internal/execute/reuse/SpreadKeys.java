@@ -23,7 +23,7 @@ public final class SpreadKeys extends ForwardingSystem {
         super(system);
     }
 
-    /** The system itself, unless it is sharded. */
+    /** Returns the system with spread keys if it is sharded, and otherwise the system itself. */
     public static SystemUnderTest of(SystemUnderTest system) {
         return system.capabilities().contains(Capability.SHARDED) ? new SpreadKeys(system) : system;
     }

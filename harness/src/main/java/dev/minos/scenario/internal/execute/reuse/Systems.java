@@ -16,19 +16,21 @@ import org.jspecify.annotations.Nullable;
 public interface Systems {
     SystemUnderTest make(Scenario scenario, RunDirectory directory) throws IOException;
 
-    /** Why faults with these needs could not be injected into them, with a remedy; or null. */
+    /**
+     * Returns why faults with these needs could not be injected into the clusters, with a remedy, or null if they can.
+     */
     default @Nullable String obstacle(Set<Need> needs) {
         return Means.obstacle(needs);
     }
 
-    /** Whether a fault can target the leader; if not, shrinking tries no such fault. */
+    /** Returns whether a fault can target the leader; if not, shrinking tries no such fault. */
     default boolean reportsLeader() {
         return true;
     }
 
     /**
-     * Why disk faults may miss the store's data; null if they reach it, or the nodes are no processes of this machine. The first
-     * call may start a cluster, so the caller must have none running.
+     * Returns why disk faults may miss the store's data, or null if they reach it, or the nodes are no processes of
+     * this machine. The first call may start a cluster, so the caller must have none running.
      *
      * @param directory gets a directory for that cluster
      * @param stopped whether the user has stopped the run
@@ -39,7 +41,7 @@ public interface Systems {
     }
 
     /**
-     * Called when a cluster is ready, before any client starts. An exception ends the run.
+     * Is called when a cluster is ready, before any client starts. An exception ends the run.
      *
      * @param stopped whether the user has stopped the run
      */
@@ -50,7 +52,7 @@ public interface Systems {
         return Baseline.NONE;
     }
 
-    /** Whether Minos has chosen the load of this scenario, and may therefore fit it to the store. */
+    /** Returns whether Minos has chosen the load of this scenario, and may therefore fit it to the store. */
     default boolean choosesLoad(Scenario scenario) {
         return false;
     }

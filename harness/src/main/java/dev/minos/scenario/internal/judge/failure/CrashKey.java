@@ -6,15 +6,18 @@ import java.util.Optional;
 
 /** How much the key of a crash says. Journals and users' files store only keys, so each kind has its own prefix. */
 public enum CrashKey {
-    /** It has the store's frames, or a message that the store gave to this crash. It is one bug under any fault. */
+    /**
+     * The key has the store's frames, or a message that the store gave to this crash. It stands for one bug under any
+     * fault.
+     */
     SPECIFIC("crashed/"),
-    /** It has only last words, which several bugs may share. */
+    /** The key has only last words, which several bugs may share. */
     LAST_WORDS("last-words/"),
-    /** It has only an exit code or a signal, which tells no bugs apart. */
+    /** The key has only an exit code or a signal, which tells no bugs apart. */
     CODE_ONLY("code-only/"),
-    /** It is the first crash line of a node, as 0.5.0 wrote it. */
+    /** The key is the first crash line of a node, as 0.5.0 wrote it. */
     RELEASED_LINE("crash/"),
-    /** It is an exit code and perhaps the last line, as 0.5.0 wrote them. */
+    /** The key is an exit code and perhaps the last line, as 0.5.0 wrote them. */
     RELEASED_EXIT("exit/");
 
     private final String prefix;
@@ -23,7 +26,7 @@ public enum CrashKey {
         this.prefix = prefix;
     }
 
-    /** Empty if the key is not that of a crash. */
+    /** Returns the kind of a key. The result is empty if the key is not that of a crash. */
     public static Optional<CrashKey> of(String key) {
         return Arrays.stream(values())
                 .filter(kind -> key.startsWith(kind.prefix))
@@ -35,7 +38,7 @@ public enum CrashKey {
         return key.startsWith(SPECIFIC.prefix) ? CrashReport.inAnyBuild(key) : key;
     }
 
-    /** The key without its prefix. */
+    /** Returns the key without its prefix. */
     static String textOf(String key) {
         return key.substring(key.indexOf('/') + 1);
     }

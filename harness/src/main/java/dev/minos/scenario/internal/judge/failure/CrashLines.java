@@ -10,8 +10,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Follows the log of one node, and keeps its unexcused crash lines with the lines around them. Each scan continues at the
- * first such line of the previous one, which may have been excused since, or at the end. Belongs to one thread at a time.
+ * Follows the log of one node, and keeps its unexcused crash lines with the lines around them. Each scan continues at
+ * the first such line of the previous one, which may have been excused since, or at the end. An instance belongs to one
+ * thread at a time.
  */
 final class CrashLines {
     private static final int MOST_KEPT = 100_000;
@@ -67,7 +68,7 @@ final class CrashLines {
         return true;
     }
 
-    /** Whether the rest of the log was left unread. */
+    /** Returns whether the rest of the log was left unread. */
     boolean isFull() {
         return kept.size() >= MOST_KEPT;
     }

@@ -33,7 +33,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds every different crash in the nodes' logs, and has {@link ExitRule} judge it. Belongs to one thread at a time. */
+/**
+ * Finds every different crash in the nodes' logs, and has {@link ExitRule} judge it. An instance belongs to one thread
+ * at a time.
+ */
 public final class CrashScan {
 
     /** The key of the failure that stands for the crashes beyond the limits. Nothing is known of them. */
@@ -71,7 +74,10 @@ public final class CrashScan {
 
     private record Exit(String node, ProcessEvent event) implements Place {}
 
-    /** Whether the last reason that the latest process has logged is one that the rules allow after these events. */
+    /**
+     * Returns whether the last reason that the latest process has logged is one that the rules allow after these
+     * events.
+     */
     public static boolean endsWithAllowedLine(Path log, LogRules rules, List<ProcessEvent> events) {
         try {
             return !rules.allowed().isEmpty()
@@ -95,7 +101,7 @@ public final class CrashScan {
         skipped.put(node, bytes);
     }
 
-    /** A clause for the lines of each node that had the same excuse. */
+    /** Returns a clause for the lines of each node that had the same excuse. */
     public List<String> excused() {
         List<String> clauses = new ArrayList<>();
         excused.forEach((key, lines) -> clauses.add(key.get(0) + " logged " + key.get(1) + " (line "
@@ -104,12 +110,15 @@ public final class CrashScan {
         return clauses;
     }
 
-    /** A clause for each different reason for which an Erlang process has died. */
+    /** Returns a clause for each different reason for which an Erlang process has died. */
     public List<String> processDeaths() {
         return deaths.clauses();
     }
 
-    /** The clause of an exit that the record of the process excuses; empty if its log shows a crash all the same. */
+    /**
+     * Returns the clause of an exit that the record of the process excuses. The result is empty if its log shows a
+     * crash all the same.
+     */
     public Optional<String> excused(String node, ProcessEvent exit) throws IOException {
         List<ProcessEvent> all = events.apply(node);
         ProcessCrashes process = ProcessCrashes.atEnd(log(node), rules, all, all.indexOf(exit));
@@ -129,7 +138,7 @@ public final class CrashScan {
                         node + " exited with code " + exit.number() + " " + judgement.excuse() + " (" + words + ")");
     }
 
-    /** A reason for each different crash that only the log of a node shows, in the order of the names. */
+    /** Returns a reason for each different crash that only the log of a node shows, in the order of the names. */
     public Map<Place, Note> crashes(List<String> names) throws IOException {
         Map<Place, Note> reasons = new LinkedHashMap<>();
         for (String node : rules.crashes().isEmpty() ? List.<String>of() : names) {
@@ -305,7 +314,10 @@ public final class CrashScan {
         return !judgement.isCrash() && (!judgement.isLate() || report.mayBeGivingUp());
     }
 
-    /** A late excuse depends on the whole message, so its line is kept. */
+    /**
+     * Returns whether a line must be kept as a possible crash, and records its excuse otherwise. A late excuse depends
+     * on the whole message, so its line is kept.
+     */
     private boolean isUnexcused(String node, LogLine line, List<ProcessEvent> all) {
         Judgement judgement = judge(rules, line, all);
         boolean isMention = needsExit(line) && crashAfter(line, all).isEmpty();
@@ -323,7 +335,7 @@ public final class CrashScan {
                 .allMatch(TraceFormat::needsExit);
     }
 
-    /** The exit of the process that logged the line, if that was a crash. */
+    /** Returns the exit of the process that logged the line, if that was a crash. */
     private static Optional<ProcessEvent> crashAfter(LogLine line, List<ProcessEvent> all) {
         return ExitRule.ofExits(all).entrySet().stream()
                 .filter(exit -> exit.getKey().logBytes() >= line.endByte())

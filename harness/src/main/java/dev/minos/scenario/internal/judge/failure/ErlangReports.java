@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Collects the reasons for which Erlang and Elixir processes have died. Such deaths may be routine under faults, since a
- * supervisor restarts the process, so a verdict only quotes them. Belongs to one thread at a time.
+ * Collects the reasons for which Erlang and Elixir processes have died. Such deaths may be routine under faults, since
+ * a supervisor restarts the process, so a verdict only quotes them. An instance belongs to one thread at a time.
  */
 final class ErlangReports {
     private static final int MOST = 1000;
@@ -22,7 +22,7 @@ final class ErlangReports {
     private static final Pattern REASON = Pattern.compile(
             " exception (error|exit|throw): |\\*\\* Reason for termination = | terminating\\. Reason: | with exit value: \\S");
 
-    /** These show a mistake in a program, and not a missing peer. */
+    /** The reasons that show a mistake in a program, and not a missing peer. */
     private static final Pattern MISTAKE =
             Pattern.compile("bad(match|arg|arith|key|map)|no match|clause|undef|Error\\)");
 
@@ -43,7 +43,7 @@ final class ErlangReports {
         }
     }
 
-    /** One for each different reason, the likely mistakes first. */
+    /** Returns a clause for each different reason, the likely mistakes first. */
     List<String> clauses() {
         return clauses.values().stream()
                 .sorted(Comparator.comparing(clause -> !MISTAKE.matcher(clause).find()))

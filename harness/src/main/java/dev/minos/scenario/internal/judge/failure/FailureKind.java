@@ -72,7 +72,7 @@ public record FailureKind(
     private static final List<ReadMode.Role> STRONGEST_FIRST =
             List.of(ReadMode.Role.STRONGEST, ReadMode.Role.LEADER_LOCAL, ReadMode.Role.OTHER, ReadMode.Role.NODE_LOCAL);
 
-    /** Only the key counts, because two occurrences of one failure may be described differently. */
+    /** Compares only the keys, because two occurrences of one failure may be described differently. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof FailureKind kind && key.equals(kind.key);
@@ -83,12 +83,12 @@ public record FailureKind(
         return key.hashCode();
     }
 
-    /** Whether clients saw it: an anomaly, or lost writes. */
+    /** Returns whether clients saw the failure, as an anomaly or as lost writes. */
     public boolean isWrongData() {
         return mode != null || category == Category.LOST_WRITES;
     }
 
-    /** Whether it is an anomaly that lost writes can cause. */
+    /** Returns whether the failure is an anomaly that lost writes can cause. */
     public boolean mayFollowLoss() {
         String family = mode == null ? "" : key.substring(mode.length() + 1);
         return category == Category.STALENESS_BOUND
@@ -96,22 +96,25 @@ public record FailureKind(
                 || AnomalyKind.familyMayFollowLoss(family);
     }
 
-    /** Whether a read missed a write that was read again later, and so was not lost. */
+    /** Returns whether a read missed a write that was read again later, and so was not lost. */
     public boolean isStaleRead() {
         return key.equals(mode + STALE);
     }
 
-    /** Whether it violates linearizability, and later reads do not show whether a write was lost. */
+    /** Returns whether the failure violates linearizability, and later reads do not show whether a write was lost. */
     public boolean isUndecided() {
         return key.equals(mode + UNDECIDED);
     }
 
-    /** Whether a replay with these failures reproduces it. Whether a key is read again in time is a matter of chance. */
+    /**
+     * Returns whether a replay with the shown failures reproduces this one. It is a matter of chance whether a key is
+     * read again in time.
+     */
     public boolean recursIn(List<FailureKind> shown) {
         return recurs(key, shown);
     }
 
-    /** The same for the failure with this key. */
+    /** Returns whether a replay with the shown failures reproduces the failure with this key. */
     public static boolean recurs(String key, List<FailureKind> shown) {
         boolean isContradicted = key.endsWith(STALE) && shown.contains(LOST_WRITES);
         return shown.stream()
@@ -120,7 +123,7 @@ public record FailureKind(
                         || (!isContradicted && isOfOrder(key, other.mode) && isOfOrder(other.key, other.mode)));
     }
 
-    /** Whether a run shows the failure with this key. Any run does if the key is null. */
+    /** Returns whether a run shows the failure with this key. Any run does if the key is null. */
     public static boolean isShownBy(@Nullable String key, RecordedRun run) throws IOException {
         return key == null || recurs(key, shownBy(run));
     }
@@ -130,7 +133,7 @@ public record FailureKind(
     }
 
     /**
-     * Whether a violation of linearizability in a mode may be the failure with this key.
+     * Returns whether a violation of linearizability in a mode may be the failure with this key.
      *
      * @param key null for any failure
      */
@@ -139,28 +142,32 @@ public record FailureKind(
         return (isSeenByReads && expected == Expectation.LINEARIZABLE) || (key != null && isOfOrder(key, mode));
     }
 
-    /** Whether the anomaly shows this failure. Lost writes show as anomalies of the modes that forbid them. */
+    /** Returns whether the anomaly shows this failure. Lost writes show as anomalies of the modes that forbid them. */
     public boolean covers(ModeResult result, Anomaly anomaly) {
         return equals(LOST_WRITES)
                 ? result.expectation().isStrict()
                 : recursIn(List.of(family(result, anomaly.name(), RunRecord.NONE)));
     }
 
-    /** The kind by which a run is grouped: the first of {@link #findings}, or null. */
+    /** Returns the kind by which a run is grouped: the first of {@link #findings}, or null. */
     public static @Nullable FailureKind of(RecordedRun run) throws IOException {
         return findings(run).stream().findFirst().orElse(null);
     }
 
     /**
-     * The bugs that a run shows, the most specific symptom first. Empty if it did not fail, if its verdict is unknown, if
-     * the testbed failed, or if its faults destroyed more than a store promises to tolerate.
+     * Returns the bugs that a run shows, the most specific symptom first. The result is empty if the run did not fail,
+     * if its verdict is unknown, if the testbed failed, or if its faults destroyed more than a store promises to
+     * tolerate.
      */
     public static List<FailureKind> findings(RecordedRun run) throws IOException {
         RunVerdict verdict = run.verdict();
         return isBeyondTolerance(run) ? List.of() : forbidden(run, verdict);
     }
 
-    /** Everything that a run shows, whatever its faults: first what its scenario forbids, then expects, then allows. */
+    /**
+     * Returns everything that a run shows, whatever its faults: first what its scenario forbids, then expects, then
+     * allows.
+     */
     public static List<FailureKind> shownBy(RecordedRun run) throws IOException {
         RunVerdict verdict = run.verdict();
         List<FailureKind> kinds = new ArrayList<>(forbidden(run, verdict));
@@ -171,7 +178,10 @@ public record FailureKind(
         return kinds;
     }
 
-    /** Lost writes come first, because they also show as stale reads. */
+    /**
+     * Returns the failures that the run's scenario forbids. Lost writes come first, because they also show as stale
+     * reads.
+     */
     private static List<FailureKind> forbidden(RecordedRun run, RunVerdict verdict) throws IOException {
         if (!verdict.isStoreFailure()) {
             return List.of();
@@ -201,7 +211,10 @@ public record FailureKind(
                 : kinds.stream().distinct().toList();
     }
 
-    /** The strongest mode comes first, because what violates it also shows in the weaker ones. */
+    /**
+     * Returns the kinds of anomalies in the modes with these expectations. The strongest mode comes first, because what
+     * violates it also shows in the weaker ones.
+     */
     private static List<FailureKind> anomalies(RecordedRun run, RunVerdict verdict, Set<Expectation> expected)
             throws IOException {
         List<ReadMode> declared = run.info().systemModes();
@@ -229,7 +242,10 @@ public record FailureKind(
         return new FailureKind(Category.ANOMALY, mode + STALE, description, mode, List.of(releasedKey), List.of());
     }
 
-    /** The family with the most anomalies comes first, since it gives a finding its title. */
+    /**
+     * Returns the families of a mode's anomalies. The family with the most anomalies comes first, since it gives a
+     * finding its title.
+     */
     private static Stream<FailureKind> families(ModeResult mode, RunRecord recorded) {
         Stream<String> names = mode.anomalies().isEmpty()
                 ? Stream.of("nonlinearizable")
@@ -242,7 +258,10 @@ public record FailureKind(
                         .thenComparing(FailureKind::key));
     }
 
-    /** Which pattern a counterexample has depends on the operations around the bug, so related patterns are merged. */
+    /**
+     * Returns the kind of failure that an anomaly of a mode belongs to. Which pattern a counterexample has depends on
+     * the operations around the bug, so related patterns are merged.
+     */
     private static FailureKind family(ModeResult result, String anomaly, RunRecord recorded) {
         String mode = result.mode();
         if (result.violatesBound() && !result.expectation().isStrict()) {
@@ -270,8 +289,9 @@ public record FailureKind(
     }
 
     /**
-     * A quorum survives damage only to a minority of its disks, and never a voter that returns with an old copy of its own. A wiped
-     * member counts until it has rejoined.
+     * Returns whether the run's faults destroyed more than a store promises to tolerate. A quorum survives damage only
+     * to a minority of its disks, and never a voter that returns with an old copy of its own. A wiped member counts
+     * until it has rejoined.
      */
     private static boolean isBeyondTolerance(RecordedRun run) throws IOException {
         List<FaultSpan> harmful = new ArrayList<>();

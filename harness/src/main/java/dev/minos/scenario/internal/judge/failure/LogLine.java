@@ -17,10 +17,10 @@ import java.util.function.Consumer;
  * @param isResumable whether the next line begins there; false if the node may still be writing this one
  */
 record LogLine(String text, int number, long endByte, boolean isResumable) {
-    /** So much of a line identifies a crash. */
+    /** The number of characters of a line that identify a crash. */
     static final int KEPT = 4000;
 
-    /** Stands for all that precedes a position. */
+    /** Returns a line that stands for all that precedes a position. */
     static LogLine before(long position) {
         return new LogLine("", 0, position, true);
     }
@@ -55,7 +55,7 @@ record LogLine(String text, int number, long endByte, boolean isResumable) {
         return bytes.toByteArray();
     }
 
-    /** The start of the text, without colours. */
+    /** Returns the start of the text, without colours. */
     String plain() {
         return LogExcerpts.withoutColours(LogTemplates.shortened(text, KEPT));
     }

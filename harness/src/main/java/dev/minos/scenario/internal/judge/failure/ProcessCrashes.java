@@ -21,7 +21,10 @@ import java.util.stream.Collectors;
 record ProcessCrashes(List<LogLine> lines, CrashReader reader) {
     private static final int LINES_BEFORE = 5;
 
-    /** Of a longer trace, the start and the end are shown, because runtimes differ in where the cause is. */
+    /**
+     * The lines that are shown at each end of a longer trace. Both ends are shown, because runtimes differ in where the
+     * cause is.
+     */
     private static final int SHOWN_AT_EACH_END = 20;
 
     private static final int WIDTH = 300;
@@ -45,7 +48,7 @@ record ProcessCrashes(List<LogLine> lines, CrashReader reader) {
         return new ProcessCrashes(lines, new CrashReader(log, crashLines::contains));
     }
 
-    /** The end of the log of the process that the event at this index concerns, or of the last process. */
+    /** Returns the end of the log of the process that the event at this index concerns, or of the last process. */
     static ProcessCrashes atEnd(NodeOutput log, LogRules rules, List<ProcessEvent> events, int index)
             throws IOException {
         long start = 0;

@@ -19,7 +19,7 @@ final class ReleasedKeys {
     /** A key has the whole masked line up to this length, which is far below that at which a line is cut before masking. */
     private static final int COMPARED = 1000;
 
-    /** That release took none of these for a crash line, so it knew such a crash by the exit that followed. */
+    /** The lines that release 0.5.0 did not take for crash lines. It knew such a crash by the exit that followed. */
     private static final Pattern UNRECOGNIZED = Pattern.compile(
             " panicked at |: Assertion `|^terminate called |^Fatal Python error"
                     + "|\\[BUG]|AddressSanitizer|^(\\S+: line .*)?(Segmentation fault|Bus error|Illegal instr|Floating point|Aborted)");

@@ -25,7 +25,10 @@ public final class StoreFailures {
 
     private StoreFailures() {}
 
-    /** Every different failure, except those that follow from a node's exit or from a cluster that does not recover. */
+    /**
+     * Returns every different failure, except those that follow from a node's exit or from a cluster that does not
+     * recover.
+     */
     public static List<FailureKind> kinds(List<Note> failures, Path nodes) {
         Map<String, List<Note>> crashes = new HashMap<>();
         List<FailureKind> kinds = new ArrayList<>();
@@ -52,7 +55,7 @@ public final class StoreFailures {
                 .toList();
     }
 
-    /** A system that reports an exit itself does not read the log. */
+    /** Returns the failure with what its node logged. A system that reports an exit itself does not read the log. */
     private static Note withLog(Note failure, Path nodes) {
         Clause crash = failure.clause();
         if (!crash.logged().isEmpty() || !Files.isDirectory(nodes.resolve(crash.node()))) {
@@ -109,7 +112,10 @@ public final class StoreFailures {
         };
     }
 
-    /** A workload or a program may fail in any words. What follows a colon is the occurrence, such as a node's line. */
+    /**
+     * Returns the kind of a failure that is known only by its sentence. A workload or a program may fail in any words.
+     * What follows a colon is the occurrence, such as a node's line.
+     */
     static FailureKind other(String sentence) {
         return ofSymptom(symptom(sentence.split(": ", 2)[0]));
     }

@@ -46,7 +46,7 @@ public enum AnomalyKind {
                 .orElse(OTHER);
     }
 
-    /** The name under which a search groups the anomaly. Journals store it. */
+    /** Returns the name under which a search groups the anomaly. Journals store it. */
     public static String family(String name) {
         return Objects.requireNonNullElse(of(name).family, name);
     }
@@ -55,7 +55,7 @@ public enum AnomalyKind {
         return family.equals(CYCLE.family) || of(family).mayFollowLoss;
     }
 
-    /** Lost writes cannot invent or corrupt data. */
+    /** Returns whether lost writes can cause the anomaly. Lost writes cannot invent or corrupt data. */
     public static boolean mayFollowLoss(Anomaly anomaly) {
         return of(anomaly.name()).mayFollowLoss;
     }

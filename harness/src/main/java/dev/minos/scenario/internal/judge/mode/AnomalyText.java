@@ -31,7 +31,8 @@ public final class AnomalyText {
     private AnomalyText() {}
 
     /**
-     * "anomaly: stale-read", or "anomalies: stale-read (on 3 keys), missed-write".
+     * Returns the names of the anomalies, such as "anomaly: stale-read" or "anomalies: stale-read (on 3 keys),
+     * missed-write".
      *
      * @param keys the key of each counterexample; a set has a counterexample for each element
      */
@@ -48,7 +49,7 @@ public final class AnomalyText {
                         .collect(Collectors.joining(", ")));
     }
 
-    /** How many anomalies of each name were found, of which a result may list only the first. */
+    /** Returns how many anomalies of each name were found, of which a result may list only the first. */
     static Map<String, Long> counts(List<Anomaly> listed, Map<String, List<String>> details) {
         Map<String, Long> counts = new LinkedHashMap<>();
         listed.forEach(anomaly -> counts.merge(anomaly.name(), 1L, Long::sum));
@@ -61,14 +62,14 @@ public final class AnomalyText {
         return counts;
     }
 
-    /** How many anomalies were found in all. */
+    /** Returns how many anomalies were found in all. */
     public static long total(List<Anomaly> listed, Map<String, List<String>> details) {
         return counts(listed, details).values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
     }
 
-    /** All names, then the first anomaly of each of the first names, with its evidence and its operations. */
+    /** Returns all names, then the first anomaly of each of the first names, with its evidence and its operations. */
     public static List<String> lines(List<Anomaly> anomalies, Map<String, List<String>> details, History history) {
         List<String> lines = new ArrayList<>();
         if (total(anomalies, details) > 1) {
@@ -78,7 +79,7 @@ public final class AnomalyText {
         return lines;
     }
 
-    /** The first anomaly of every name with all of its evidence, for a reader who has no history at hand. */
+    /** Returns the first anomaly of every name with all of its evidence, for a reader who has no history at hand. */
     public static List<String> unabridged(List<Anomaly> anomalies) {
         List<String> lines = new ArrayList<>();
         for (List<Anomaly> same : byName(anomalies).values()) {
@@ -88,7 +89,7 @@ public final class AnomalyText {
         return lines;
     }
 
-    /** One line for each further fact that a checker reported. {@link #names} has the counts. */
+    /** Returns one line for each further fact that a checker reported. {@link #names} has the counts. */
     public static List<String> details(Map<String, List<String>> details) {
         return details.entrySet().stream()
                 .filter(detail -> !detail.getValue().isEmpty())
@@ -98,13 +99,13 @@ public final class AnomalyText {
                 .toList();
     }
 
-    /** Text of a history or a checker, shortened and without control characters. */
+    /** Returns a text of a history or a checker, shortened and without control characters. */
     public static String plain(String text) {
         String shown = text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text;
         return shown.replaceAll("\\p{Cc}", "?");
     }
 
-    /** "a, b, ...": at most {@code limit} items. */
+    /** Returns at most {@code limit} items as text, such as "a, b, ...". */
     public static String first(Stream<?> items, int limit) {
         List<String> texts = items.limit(limit + 1L).map(String::valueOf).toList();
         return texts.size() > limit ? String.join(", ", texts.subList(0, limit)) + ", ..." : String.join(", ", texts);
@@ -137,7 +138,7 @@ public final class AnomalyText {
         }
     }
 
-    /** The operations with these indexes, in the order of the history. */
+    /** Returns the operations with these indexes, in the order of the history. */
     public static List<Operation> cited(History history, List<Integer> indexes) {
         Set<Integer> wanted = Set.copyOf(indexes);
         return IntStream.range(0, history.size())

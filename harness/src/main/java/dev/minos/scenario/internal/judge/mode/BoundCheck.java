@@ -38,7 +38,10 @@ public record BoundCheck(@Nullable StalenessBound bound, CheckResult shown) {
                         untested(workload, mode, "no " + mode + " read succeeded while anything was written"), own);
     }
 
-    /** Whether a read of the mode succeeded between two acknowledged writes. No other can tell much about its age. */
+    /**
+     * Returns whether a read of the mode succeeded between two acknowledged writes. No other read can tell much about
+     * its age.
+     */
     private static boolean wasTested(Workload workload, String mode, History history) {
         IntSummaryStatistics writes = IntStream.range(0, history.size())
                 .filter(i -> history.outcome(i) == Outcome.OK && TrafficKinds.isWrite(workload.kind(), history, i))
@@ -80,7 +83,10 @@ public record BoundCheck(@Nullable StalenessBound bound, CheckResult shown) {
         return new BoundCheck(bound, shown.withDetail(DETAIL, List.of(bound.text())));
     }
 
-    /** For a run that cannot test the bound; null if none is claimed. A scenario that asks for the bound cannot pass. */
+    /**
+     * Returns the result for a run that cannot test the bound, or null if none is claimed. A scenario that asks for the
+     * bound cannot pass.
+     */
     public static @Nullable StalenessBound untested(Workload workload, String mode, String why) {
         Duration limit = workload.stalenessBound(mode);
         Status status = workload.maxStaleness().containsKey(mode) ? Status.UNKNOWN : Status.UNCHECKED;

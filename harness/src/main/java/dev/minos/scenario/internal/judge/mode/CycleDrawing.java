@@ -10,7 +10,10 @@ final class CycleDrawing {
 
     private CycleDrawing() {}
 
-    /** The edges with which the evidence begins, if each starts where the one before ends and they close; otherwise none. */
+    /**
+     * Returns the edges with which the evidence begins, if each starts where the one before ends and they close, and
+     * otherwise an empty list.
+     */
     static List<Evidence> cycleOf(List<Evidence> evidence) {
         List<Evidence> edges =
                 evidence.stream().takeWhile(fact -> fact.edge() != null).toList();

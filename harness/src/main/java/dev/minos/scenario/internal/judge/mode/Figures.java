@@ -16,14 +16,17 @@ public final class Figures {
 
     private Figures() {}
 
-    /** One type for all numbers, so that a figure is printed the same before and after it is stored. */
+    /**
+     * Returns the figures with one type for all numbers, so that a figure is printed the same before and after it is
+     * stored.
+     */
     public static Map<String, BigDecimal> decimal(Map<String, ? extends Number> figures) {
         Map<String, BigDecimal> decimal = new LinkedHashMap<>();
         figures.forEach((name, value) -> decimal.put(name, new BigDecimal(value.toString())));
         return decimal;
     }
 
-    /** Those of the modes, and then those of the system. */
+    /** Returns the figures of the modes, and then those of the system. */
     public static Map<String, Number> of(List<ModeResult> modes, Map<String, Number> system) {
         Map<String, Number> all = new LinkedHashMap<>();
         modes.forEach(mode -> all.putAll(mode.figures()));
@@ -31,14 +34,14 @@ public final class Figures {
         return all;
     }
 
-    /** A line for each group, such as {@code stable-latency: min 0 ms, p50 3 ms}. */
+    /** Returns a line for each group, such as {@code stable-latency: min 0 ms, p50 3 ms}. */
     public static List<String> lines(Map<String, Number> figures) {
         return groups(figures).entrySet().stream()
                 .map(group -> AnomalyText.plain(group.getKey() + ": " + String.join(", ", group.getValue())))
                 .toList();
     }
 
-    /** The figures that differ only in their quantile, or in what they count, under their common name. */
+    /** Returns the figures that differ only in their quantile, or in what they count, under their common name. */
     public static Map<String, List<String>> groups(Map<String, ? extends Number> figures) {
         Map<String, List<String>> groups = new LinkedHashMap<>();
         figures.forEach((name, value) -> {

@@ -20,10 +20,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether each read sees every write that was acknowledged before it began: weak regularity (Shao, Welch, Pierce
- * and Lee, SIAM Journal on Computing, 2011). A read may return the value of any write that began before it ended, unless
- * an acknowledged write lies wholly between the two. An indeterminate write never ends. Each element of a set is a
- * register that holds the element or nothing. Belongs to one thread.
+ * Decides whether each read sees every write that was acknowledged before it began: weak regularity (Shao, Welch,
+ * Pierce and Lee, SIAM Journal on Computing, 2011). A read may return the value of any write that began before it
+ * ended, unless an acknowledged write lies wholly between the two. An indeterminate write never ends. Each element of a
+ * set is a register that holds the element or nothing. An instance belongs to one thread.
  *
  * <p>The measure of staleness is too strict for this: there, a write also ends when a read has seen it.
  */
@@ -32,7 +32,7 @@ final class ReadAfterWrite {
 
     private final boolean isOfSets;
 
-    /** By key, and by element or, for a register, by its key again. */
+    /** The registers by key, and then by element or, for a plain register, by its key again. */
     private final Map<@Nullable Object, Map<@Nullable Object, Register>> registers = new HashMap<>();
 
     private ReadAfterWrite(boolean isOfSets) {
@@ -132,10 +132,12 @@ final class ReadAfterWrite {
 
     /** The writes of one register, added in the order of their invocations. Moments are positions in the history. */
     private static final class Register {
-        /** By value and invocation: when the last one ended of the value's writes up to that one. */
+        /**
+         * For each value and each invocation of a write of it, the latest end among the value's writes up to that one.
+         */
         private final Map<@Nullable Object, NavigableMap<Integer, Integer>> ends = new HashMap<>();
 
-        /** By completion, without those that began earlier and ended later than another. */
+        /** The acknowledged writes by completion, without those that began earlier and ended later than another. */
         private final NavigableMap<Integer, Operation> acknowledged = new TreeMap<>();
 
         private final Map<Integer, Operation> byCompletion = new HashMap<>();
@@ -155,7 +157,9 @@ final class ReadAfterWrite {
             }
         }
 
-        /** When the last one ended of the value's writes that began before the read ended; null if there is none. */
+        /**
+         * Returns the latest end among the value's writes that began before the read ended, or null if there is none.
+         */
         @Nullable
         Integer latestEnd(@Nullable Object value, Operation read) {
             NavigableMap<Integer, Integer> own = ends.get(value);
@@ -163,7 +167,7 @@ final class ReadAfterWrite {
             return end == null ? null : end.getValue();
         }
 
-        /** Of the writes that were acknowledged before the read began, the one that began last. */
+        /** Returns the write that began last among those that were acknowledged before the read began. */
         @Nullable
         Operation latestBefore(Operation read) {
             Map.Entry<Integer, Operation> latest = acknowledged.lowerEntry(read.invoked());

@@ -20,7 +20,7 @@ public final class Vacuity {
 
     private Vacuity() {}
 
-    /** Why a history of registers says nothing about this mode; null if it does. */
+    /** Returns why a history of registers says nothing about this mode, or null if it does. */
     public static @Nullable String ofRegisters(History history, String mode) {
         BitSet acknowledged = new BitSet();
         for (int i = 0; i < history.size(); i++) {
@@ -35,7 +35,7 @@ public final class Vacuity {
         return reason(mode, !acknowledged.isEmpty(), seen);
     }
 
-    /** How many acknowledged writes of registers had their value returned by a read. */
+    /** Returns how many acknowledged writes of registers had their value returned by a read. */
     public static long readBack(History history) {
         BitSet acknowledged = new BitSet();
         BitSet read = new BitSet();
@@ -50,7 +50,10 @@ public final class Vacuity {
         return read.cardinality();
     }
 
-    /** Like {@link #ofRegisters}, for counters, sets and other workloads, whose reads see a write when they are not empty or zero. */
+    /**
+     * Returns why a history of counters, sets or another workload says nothing about this mode, or null if it says
+     * something. A read of such a workload has seen a write when it is not empty or zero.
+     */
     public static @Nullable String ofReads(History history, String mode, Predicate<String> writes) {
         boolean seen = false;
         for (int i = 0; i < history.size() && !seen; i++) {
@@ -71,7 +74,7 @@ public final class Vacuity {
         return reason("", acknowledged, true);
     }
 
-    /** Null if a write was acknowledged and a read in this mode saw one. */
+    /** Returns why a mode was not tested, or null if a write was acknowledged and a read in this mode saw one. */
     public static @Nullable String reason(String mode, boolean acknowledged, boolean seen) {
         return !acknowledged
                 ? "no write was acknowledged"
@@ -88,7 +91,9 @@ public final class Vacuity {
         return history.outcome(i) == Outcome.OK && mode.equals(history.mode(i));
     }
 
-    /** Whether an empty store would have returned the same, as far as that shows without knowing the workload. */
+    /**
+     * Returns whether an empty store would have returned the same, as far as that shows without knowing the workload.
+     */
     private static boolean isEmpty(@Nullable Object result) {
         if (result instanceof Collection<?> elements) {
             return elements.stream().allMatch(Vacuity::isEmpty);

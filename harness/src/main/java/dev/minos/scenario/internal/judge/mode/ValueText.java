@@ -22,7 +22,7 @@ public final class ValueText {
                 : text;
     }
 
-    /** Such as {@code write of "1" to k0}. */
+    /** Describes a write, such as {@code write of "1" to k0}. */
     public static String ofWrite(Operation write) {
         if (write.key() == null) {
             return write.f() + " " + of(write.argument());
@@ -31,7 +31,7 @@ public final class ValueText {
         return write.f() + " of " + (write.argument() == null ? "" : of(write.argument()) + to) + write.key();
     }
 
-    /** The first part in which two values differ, such as {@code k0 is "1" on n1 and absent on n2}. */
+    /** Returns the first part in which two values differ, such as {@code k0 is "1" on n1 and absent on n2}. */
     public static String difference(
             String name, @Nullable Object one, String here, @Nullable Object other, String there) {
         if (one instanceof Map<?, ?> left && other instanceof Map<?, ?> right) {

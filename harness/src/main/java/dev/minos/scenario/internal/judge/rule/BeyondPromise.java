@@ -27,7 +27,7 @@ import java.util.Set;
  * @param declared the store's own promises, without those to which the scenario holds it
  */
 public record BeyondPromise(Scenario scenario, Promises declared, int nodes) {
-    /** The decision as a part of the verdict: a remark for users, and a clause for {@link #excuses}. */
+    /** Returns the decision as a part of the verdict: a remark for users, and a clause for {@link #excuses}. */
     public Notes decide(List<ModeResult> modes, RunRecord run) {
         List<Anomaly> anomalies = modes.stream()
                 .filter(mode -> !mode.met())
@@ -56,7 +56,7 @@ public record BeyondPromise(Scenario scenario, Promises declared, int nodes) {
         return Notes.remark(remark).and(new Notes(excuses));
     }
 
-    /** Whether the failure may follow from a loss that the verdict records as beyond the promise. */
+    /** Returns whether the failure may follow from a loss that the verdict records as beyond the promise. */
     public static boolean excuses(RunVerdict verdict, FailureKind failure) {
         if (!verdict.has(Clause.Kind.BEYOND_PROMISE)) {
             return false;
@@ -75,7 +75,7 @@ public record BeyondPromise(Scenario scenario, Promises declared, int nodes) {
                         .orElse(false);
     }
 
-    /** A store may also fail over under faults that were chosen to avoid that. */
+    /** Returns the hazards of a run. A store may also fail over under faults that were chosen to avoid that. */
     private Set<Hazard> hazards(Promises promises, RunRecord run) {
         Set<Hazard> hazards = new Hazards(promises, nodes).of(scenario);
         if (run.conditions().reached().counts().getOrDefault(Condition.Kind.FAILOVER.text(), 0L) > 0

@@ -72,12 +72,12 @@ public record FinishedRun(
         return observed.tally() == null;
     }
 
-    /** Whether a signal has ended a run that has no other end. */
+    /** Returns whether a signal has ended a run that has no other end. */
     boolean isStopped() {
         return interrupted && policy.endsBySignal();
     }
 
-    /** What {@code verdict.json} keeps of the run. */
+    /** Returns what {@code verdict.json} keeps of the run. */
     public RunRecord record(Notes notes) {
         return new RunRecord(
                 notes,

@@ -75,7 +75,7 @@ public record Limits(Map<String, BigDecimal> bounds) {
         return bounds.keySet().stream().anyMatch(Limits::isLatency);
     }
 
-    /** What {@link #parse} reads back. */
+    /** Returns the limits in the form that {@link #parse} reads. */
     public String text() {
         return bounds.isEmpty()
                 ? "none"
@@ -86,7 +86,8 @@ public record Limits(Map<String, BigDecimal> bounds) {
     }
 
     /**
-     * A missed limit is a failure of the system, unless the machine may have caused it.
+     * Compares the figures with the limits. A missed limit is a failure of the system, unless the machine may have
+     * caused it.
      *
      * @param latencyWarning a sentence on why the latencies are those of the machine; null if they are not
      */

@@ -16,7 +16,10 @@ final class NodeRules {
 
     private NodeRules() {}
 
-    /** A signal may end the nodes too, so what they logged is quoted but not judged. An endless run has judged its logs all along. */
+    /**
+     * Judges the crashes of a run. A signal may end the nodes too, so what they logged is quoted but not judged. An
+     * endless run has judged its logs all along.
+     */
     static Notes crashes(FinishedRun run) {
         ClusterFacts.Crashes crashes = run.cluster().crashes();
         Notes found = new Notes(crashes.found());

@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 final class ServiceRules {
     private ServiceRules() {}
 
-    /** If the final checks then pass, the run has still left out the rest of its faults. */
+    /**
+     * Keeps a run from passing if it ended early because the cluster took too long to recover. Even if the final checks
+     * then pass, the run has left out the rest of its faults.
+     */
     static Notes recovery(FinishedRun run) {
         Notes last = finalChecks(run).and(WorkloadRules.writeModes(run));
         boolean isExplained = run.isStopped() || last.has(Effect.STORE_FAILED) || last.has(Effect.UNTESTED);
@@ -55,14 +58,20 @@ final class ServiceRules {
         return observed.machine().during(observed.begunNanos(), observed.endNanos());
     }
 
-    /** An author may overload a store on purpose, so that is pointed out only where it may explain the outcome. */
+    /**
+     * Returns remarks on the load. An author may overload a store on purpose, so that is pointed out only where it may
+     * explain the outcome.
+     */
     static Notes load(FinishedRun run, Notes earlier) {
         LoadFit fit = run.circumstances().load();
         boolean matters = earlier.has(Effect.UNTESTED) || earlier.has(Clause.Kind.STALL);
         return Notes.remark(fit.change()).and(Notes.remark(matters ? fit.advice() : ""));
     }
 
-    /** Links also fall silent in a healthy cluster, after a failover, so they are named only where they may be the cause. */
+    /**
+     * Names the links that fell silent. Links also fall silent in a healthy cluster, after a failover, so they are
+     * named only where they may be the cause.
+     */
     static Notes silentLinks(FinishedRun run, Notes earlier) {
         boolean matters = !run.observed().finals().lost().isEmpty()
                 || Stream.of(Clause.Kind.DIVERGED, Clause.Kind.NO_RECOVERY, Clause.Kind.STALL)
@@ -70,7 +79,10 @@ final class ServiceRules {
         return matters ? Notes.remark(run.circumstances().silentLinks()) : Notes.NONE;
     }
 
-    /** The online check does not tell a lost value from an invented one, so no promise is cited for its violations. */
+    /**
+     * Notes whether the run failed beyond the store's promises. The online check does not tell a lost value from an
+     * invented one, so no promise is cited for its violations.
+     */
     static Notes promises(FinishedRun run, Notes earlier) {
         return new BeyondPromise(
                         run.scenario(),

@@ -124,7 +124,10 @@ public record TrafficRules(Traffic traffic, Scenario scenario, RunPolicy policy)
         return policy.allowsBriefFaults() && window.toNanos() - window.fromNanos() <= INSTANT_NANOS;
     }
 
-    /** A search also draws faults that end before the failover does. Those that must outlast it wait for writes. */
+    /**
+     * Returns whether the scenario's faults may be too brief for a request. A search also draws faults that end before
+     * the failover does. Those that must outlast it wait for writes.
+     */
     private boolean isMeantToBeBrief() {
         return policy.allowsBriefFaults()
                 && !scenario.plan().steps().isEmpty()
@@ -149,7 +152,7 @@ public record TrafficRules(Traffic traffic, Scenario scenario, RunPolicy policy)
         return kind.equals(Workload.WRITE) || scenario.expected(kind) != Expectation.ANY;
     }
 
-    /** One operation of this kind, such as {@code write} or {@code strong read}. */
+    /** Returns the name of one operation of this kind, such as {@code write} or {@code strong read}. */
     private String name(String kind) {
         return kind.equals(Workload.WRITE)
                 ? kind

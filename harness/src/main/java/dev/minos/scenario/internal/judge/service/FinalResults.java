@@ -28,7 +28,7 @@ public record FinalResults(
         Duration patience) {
     public static final String INTERRUPTED = "the run was interrupted";
 
-    /** Of a cluster that never served. */
+    /** The results of a cluster that never served. */
     static final FinalResults NONE =
             new FinalResults(Notes.NONE, LostWrites.NONE, List.of(), INTERRUPTED, 0, 0, Duration.ZERO);
 

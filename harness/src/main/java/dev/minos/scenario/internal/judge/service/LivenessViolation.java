@@ -24,7 +24,10 @@ public record LivenessViolation(Clause reason, long fromNanos, long toNanos, boo
         return reason.sentence();
     }
 
-    /** Each is a failure of the store, unless the machine was so overloaded that any store would have been late. */
+    /**
+     * Judges the violations. Each is a failure of the store, unless the machine was so overloaded that any store would
+     * have been late.
+     */
     public static Notes judged(List<LivenessViolation> violations, MachineLoad machine) {
         Notes notes =
                 new Notes(violations.stream().map(late -> late.judged(machine)).toList());

@@ -32,7 +32,10 @@ public record LockLease(Duration allowed, Duration conceivable) {
                 : new LockLease(lease(ttl, minTtl), lease(ttl, minTtl));
     }
 
-    /** A TTL is a lower bound, and a store may take as long again to expire the key. */
+    /**
+     * Returns how long a lock with this TTL may last. A TTL is a lower bound, and a store may take as long again to
+     * expire the key.
+     */
     private static Duration lease(Duration ttl, Duration least) {
         return Collections.max(List.of(ttl, least)).multipliedBy(2);
     }

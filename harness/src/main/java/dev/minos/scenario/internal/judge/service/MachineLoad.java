@@ -19,14 +19,14 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * How busy this machine is: once a second a thread works for {@value #WORK_MILLIS} ms of processor time and looks how long
- * that took. On a machine that has too much to do, healthy nodes are late, and that must not be held against them. Safe for
- * use by many threads.
+ * How busy this machine is: once a second a thread works for {@value #WORK_MILLIS} ms of processor time and looks how
+ * long that took. On a machine that has too much to do, healthy nodes are late, and that must not be held against them.
+ * The class is thread-safe.
  */
 public final class MachineLoad implements AutoCloseable, UsableTime {
     /**
-     * From here on nothing that is late counts: two cores with five nodes and their clients take twice as long as a free
-     * machine, the same with other programs of that size ten times.
+     * The slowdown from which lateness does not count against a store. Two cores with five nodes and their clients take
+     * twice as long as a free machine, and ten times as long beside other programs of that size.
      */
     static final double TOO_BUSY = 5;
 
@@ -34,12 +34,12 @@ public final class MachineLoad implements AutoCloseable, UsableTime {
 
     private static final int WORK_MILLIS = 10;
     private static final Duration INTERVAL = Duration.ofSeconds(1);
-    /** Of a day. Older ones are forgotten: a run may last for weeks. */
+    /** The samples of one day. Older ones are forgotten, because a run may last for weeks. */
     private static final int MOST_SAMPLES = 24 * 60 * 60;
 
-    /** Since the one before it. */
+    /** The slowdown in the time since the previous sample. */
     private record Sample(long fromNanos, long atNanos, double slowdown) {
-        /** How much of it lies between two moments. */
+        /** Returns how much of the sample's time lies between two moments. */
         long within(long from, long to) {
             return Math.max(0, Math.min(to, atNanos) - Math.max(from, fromNanos));
         }
@@ -51,13 +51,13 @@ public final class MachineLoad implements AutoCloseable, UsableTime {
     private volatile boolean closed;
     private volatile long closedNanos = Long.MAX_VALUE;
 
-    /** One that does not look by itself. */
+    /** Creates a meter that takes no samples by itself. */
     public MachineLoad(LongSupplier nanos) {
         this.nanos = nanos;
         this.thread = Threads.daemon("machine-load", this::watch);
     }
 
-    /** The machine of a simulated store counts as idle. */
+    /** Returns the meter for a system's machine. The machine of a simulated store counts as idle. */
     public static MachineLoad of(SystemUnderTest system, LongSupplier nanos) {
         return ForwardingSystem.find(system, Simulated.class).isPresent() ? new MachineLoad(nanos) : start(nanos);
     }
@@ -97,14 +97,14 @@ public final class MachineLoad implements AutoCloseable, UsableTime {
         }
     }
 
-    /** The part of the time just past that the machine did not lose to overload. */
+    /** Returns the part of the time just past that the machine did not lose to overload. */
     @Override
     public Duration ofLast(Duration time) {
         long now = nanos.getAsLong();
         return usable(now - time.toNanos(), now);
     }
 
-    /** The time between two moments, without what was lost while the machine was overloaded. */
+    /** Returns the time between two moments, without what was lost while the machine was overloaded. */
     synchronized Duration usable(long fromNanos, long toNanos) {
         double lost = upToNow()
                 .filter(sample -> sample.slowdown() >= TOO_BUSY)
@@ -118,7 +118,10 @@ public final class MachineLoad implements AutoCloseable, UsableTime {
         return slowdown(fromNanos, toNanos) >= TOO_BUSY ? Notes.of(OVERLOADED) : Notes.NONE;
     }
 
-    /** How many times as long as on a free machine everything took between two moments of the run; 1 if nobody looked. */
+    /**
+     * Returns how many times as long as on a free machine everything took between two moments of the run, or 1 if
+     * nothing was measured.
+     */
     synchronized double slowdown(long fromNanos, long toNanos) {
         double sum = 0;
         double total = 0;
@@ -130,7 +133,10 @@ public final class MachineLoad implements AutoCloseable, UsableTime {
         return total == 0 ? 1 : sum / total;
     }
 
-    /** The thread that measures may just be waking up from a standstill, so the time since the last sample counts too. */
+    /**
+     * Returns the samples up to now. The thread that measures may just be waking up from a standstill, so the time
+     * since the last sample counts too.
+     */
     private Stream<Sample> upToNow() {
         Sample last = samples.peekLast();
         if (last == null) {

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The times in which Minos asked nothing that could have shown whether the store serves one kind of request. It takes
- * operations in the order of their completions. Belongs to one thread.
+ * operations in the order of their completions. An instance belongs to one thread.
  */
 final class Silences {
     /** The pause of a client at the lowest rate. The failures before and after such a pause stand for it. */
@@ -27,7 +27,10 @@ final class Silences {
         this.askedUntilNanos = begunNanos;
     }
 
-    /** A request of another kind counts if it failed, since it has kept its client from sending one of this kind. */
+    /**
+     * Takes the next completion. A request of another kind counts if it failed, since it has kept its client from
+     * sending one of this kind.
+     */
     void completed(Completion operation, boolean isOwnKind) {
         if (operation.isWithheld()) {
             isWithholding |= isOwnKind;
@@ -49,19 +52,21 @@ final class Silences {
         isWithholding = false;
     }
 
-    /** How much of this time was silent. */
+    /** Returns how much of this time was silent. */
     long within(long fromNanos, long toNanos) {
         boolean isSilentNow = isWithholding || toNanos - askedUntilNanos > PACE_NANOS;
         return ended.stream().mapToLong(one -> one.within(fromNanos, toNanos)).sum()
                 + (isSilentNow ? new Silence(askedUntilNanos, toNanos).within(fromNanos, toNanos) : 0);
     }
 
-    /** The longest silence in which a client withheld requests; 0 if none was longer than a client's pause. */
+    /**
+     * Returns the longest silence in which a client withheld requests, or 0 if none was longer than a client's pause.
+     */
     long longestWithheldNanos() {
         return longestWithheldNanos;
     }
 
-    /** No question about the time so far will follow. */
+    /** Discards the silences that have ended. No question about the time so far may follow. */
     void forget() {
         ended.clear();
     }

@@ -3,11 +3,13 @@ package dev.minos.scenario.internal.judge.service;
 import java.time.Duration;
 
 /**
- * Finds when one kind of request is served steadily again after a fault. Belongs to one thread; takes constant memory.
+ * Finds when one kind of request is served steadily again after a fault. An instance belongs to one thread; takes
+ * constant memory.
  *
  * <p>Service is sustained from a success on if, for the next three seconds, no request waits a second without any
  * success, and in every half second the share of served requests is at least 90% of what it was before the first fault.
- * The next fault or the end of the run cuts the three seconds short; after a relapse at least half a second must remain.
+ * The next fault or the end of the run cuts the three seconds short; after a relapse at least half a second must
+ * remain.
  */
 public final class SustainedService {
     /** The result while service is not sustained. */
@@ -29,14 +31,17 @@ public final class SustainedService {
     private boolean hasRelapsed;
     private boolean isSettled;
 
-    /** The counts are those of this kind of request before the first fault; some stores never serve at every node. */
+    /**
+     * Starts the measurement at the healing of a fault. The counts are those of this kind of request before the first
+     * fault; some stores never serve at every node.
+     */
     public SustainedService(long healedNanos, long servedBefore, long completedBefore) {
         this.healedNanos = healedNanos;
         this.shareBefore = completedBefore == 0 ? 1 : (double) servedBefore / completedBefore;
     }
 
     /**
-     * The next request, in the order of completion.
+     * Takes the next request, in the order of completion.
      *
      * @param isServed whether it succeeded or, for a cas, was rejected because of the key's value
      */
@@ -70,7 +75,10 @@ public final class SustainedService {
         }
     }
 
-    /** Another fault begins, which ends the measurement. It has a result only if service was steady until now. */
+    /**
+     * Ends the measurement because another fault begins. The measurement has a result only if service was steady until
+     * now.
+     */
     public void interrupted(long nowNanos) {
         if (!isSettled && !isSteadyUntil(nowNanos)) {
             startNanos = NOT_YET;
@@ -84,7 +92,10 @@ public final class SustainedService {
         return (isSliceServed() || isYoung) && (!hasRelapsed || nowNanos - startNanos >= SLICE_NANOS);
     }
 
-    /** Where some nodes always refuse, the share of a slice also depends on which clients happened to send in it. */
+    /**
+     * Returns whether enough requests of the present slice were served. Where some nodes always refuse, the share of a
+     * slice also depends on which clients happened to send in it.
+     */
     private boolean isSliceServed() {
         double deviation = Math.sqrt(completed * shareBefore * (1 - shareBefore));
         return served >= SHARE * shareBefore * completed - DEVIATIONS * deviation;
@@ -101,12 +112,12 @@ public final class SustainedService {
         hasRelapsed = true;
     }
 
-    /** Whether later requests cannot change the result. */
+    /** Returns whether later requests cannot change the result. */
     public boolean isSettled() {
         return isSettled;
     }
 
-    /** The time from healing to the start of sustained service if the run ended now; or {@link #NOT_YET}. */
+    /** Returns the time from healing to the start of sustained service if the run ended now, or {@link #NOT_YET}. */
     public long recoveryNanos(long nowNanos) {
         return startNanos != NOT_YET && (isSettled || isSteadyUntil(nowNanos)) ? startNanos - healedNanos : NOT_YET;
     }

@@ -27,7 +27,7 @@ public final class TrafficCount {
     private final long endNanos;
     private final Map<String, Window.Counts> whole;
     private final Map<Integer, Counter> windows = new LinkedHashMap<>();
-    /** By kind, before the first fault: how many operations were served, and how many completed. */
+    /** For each kind of request, how many operations were served and how many completed before the first fault. */
     private final Map<String, long[]> baseline = new HashMap<>();
 
     private boolean hasSeenFault;

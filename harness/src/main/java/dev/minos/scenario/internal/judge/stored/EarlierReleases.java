@@ -31,13 +31,13 @@ public final class EarlierReleases {
 
     private EarlierReleases() {}
 
-    /** Releases before 0.7.0 stored the symptoms of crashes only. */
+    /** Returns the note for a stored reason. Releases before 0.7.0 stored the symptoms of crashes only. */
     static Note note(Clause reason) {
         Matcher stale = STALE_KEY.matcher(reason.sentence());
         return Effect.FACT.of(reason).withSymptom(stale.lookingAt() ? stale.group(1) + Note.STALE_READ : "");
     }
 
-    /** The meaning of a failure of the store in a {@code verdict.json} without {@code reasons}. */
+    /** Returns the meaning of a failure of the store in a {@code verdict.json} without {@code reasons}. */
     public static Clause failure(String sentence) {
         Matcher crash = CRASH_LINE.matcher(sentence);
         if (crash.matches()) {
@@ -56,7 +56,10 @@ public final class EarlierReleases {
                 .saying(sentence);
     }
 
-    /** Releases before 0.3.0 have their observations only in the sentence of the verdict. */
+    /**
+     * Returns the failures that the sentence of a verdict names. Releases before 0.3.0 have their observations only in
+     * the sentence of the verdict.
+     */
     public static List<Note> failures(String verdict) {
         return Pattern.compile("; ")
                 .splitAsStream(verdict)
@@ -65,12 +68,15 @@ public final class EarlierReleases {
                 .toList();
     }
 
-    /** Release 0.1.0 wrote no {@code cause}. */
+    /**
+     * Returns whether a stored sentence says that an expected violation was not shown. Release 0.1.0 wrote no
+     * {@code cause}.
+     */
     static boolean missedItsViolation(String verdict) {
         return verdict.startsWith("This scenario is to show a violation by ");
     }
 
-    /** Release 0.1.0 wrote no {@code roleTypes}. */
+    /** Returns the role that a stored phrase stands for. Release 0.1.0 wrote no {@code roleTypes}. */
     static Role role(String phrase) {
         return switch (phrase) {
             case "stale read", "saw a deleted value", "saw nothing where a value was" -> Role.STALE_OBSERVATION;

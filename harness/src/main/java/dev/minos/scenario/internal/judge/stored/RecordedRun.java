@@ -36,8 +36,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory of a run of any release: its description, its timeline, its history, and its verdict as it was stored or as it is
- * derived again. Each file is read once, when it is first needed. Belongs to one thread.
+ * The directory of a run of any release: its description, its timeline, its history, and its verdict as it was stored
+ * or as it is derived again. Each file is read once, when it is first needed. An instance belongs to one thread.
  */
 public final class RecordedRun {
     /** The file with the warnings of the preflight, one a line. */
@@ -79,7 +79,7 @@ public final class RecordedRun {
         }
     }
 
-    /** Whether Minos wrote the directory's {@code run.json}. Other tools use that name too. */
+    /** Returns whether Minos wrote the directory's {@code run.json}. Other tools use that name too. */
     public static boolean isRun(Path path) throws IOException {
         RunDirectory files = new RunDirectory(path);
         if (Files.exists(files.faults()) && Files.exists(files.status())) {
@@ -94,7 +94,10 @@ public final class RecordedRun {
         }
     }
 
-    /** The directories of the scenarios that a suite lists. That of a scenario which never started may not exist. */
+    /**
+     * Returns the directories of the scenarios that a suite lists. That of a scenario which never started may not
+     * exist.
+     */
     public static List<Path> ofSuite(Path suite) throws IOException {
         JsonNode json = RunFiles.object(new RunDirectory(suite).suite());
         return RunFiles.values(json.path("scenarios"))
@@ -104,14 +107,14 @@ public final class RecordedRun {
                 .toList();
     }
 
-    /** The scenarios that a suite left out, each with the reason. */
+    /** Returns the scenarios that a suite left out, each with the reason. */
     public static List<Map.Entry<String, String>> skippedIn(Path suite) throws IOException {
         return RunFiles.object(new RunDirectory(suite).suite()).path("skipped").properties().stream()
                 .map(one -> Map.entry(one.getKey(), one.getValue().asText()))
                 .toList();
     }
 
-    /** Whether a run left a verdict, in its directory or in its suite's list. */
+    /** Returns whether a run left a verdict, in its directory or in its suite's list. */
     public static boolean hasVerdict(Path path) throws IOException {
         return RunFiles.object(new RunDirectory(path).verdict()).has("outcome")
                 || !listed(path).isMissingNode();
@@ -164,45 +167,45 @@ public final class RecordedRun {
         return Availability.of(history(), run.nodes(), faults(), clients);
     }
 
-    /** The verdict that the run reached, without a check. Unknown if it was killed. */
+    /** Returns the verdict that the run reached, without a check. The verdict is unknown if the run was killed. */
     public RunVerdict stored() {
         return stored;
     }
 
-    /** Whether the run came as far as its verdict. */
+    /** Returns whether the run came as far as its verdict. */
     public boolean isFinished() {
         return !verdict.isMissingNode();
     }
 
-    /** Whether the run has a directory. Otherwise only its suite tells of it. */
+    /** Returns whether the run has a directory. Otherwise only its suite tells of it. */
     public boolean exists() {
         return exists;
     }
 
-    /** The warnings of the preflight, or of the {@linkplain #deletion deletion}. */
+    /** Returns the warnings of the preflight, or of the {@linkplain #deletion deletion}. */
     public List<String> warnings() throws IOException {
         Path file = directory.path().resolve(WARNINGS);
         return Files.isRegularFile(file) ? Files.readAllLines(file) : deletion();
     }
 
-    /** What to tell a reader if the run's directory was deleted. An unknown scenario may never have had one. */
+    /** Returns what to tell a reader if the run's directory was deleted. An unknown scenario may never have had one. */
     public List<String> deletion() {
         return exists || stored.conclusion() == Conclusion.UNKNOWN
                 ? List.of()
                 : List.of("The files of this scenario are missing, so its outcome is the one that the suite recorded.");
     }
 
-    /** The stored measures of a mode, as JSON; missing if it has none. */
+    /** Returns the stored measures of a mode, as JSON, or a missing node if it has none. */
     public JsonNode measures(String mode) {
         return verdict.path("modes").path(mode).path("measures");
     }
 
-    /** What the run expects of a mode; null if nothing. */
+    /** Returns what the run expects of a mode, or null if it expects nothing. */
     public @Nullable Expectation expectation(String mode) {
         return expectations.get(mode);
     }
 
-    /** The modes that the run checks, in its order. */
+    /** Returns the modes that the run checks, in its order. */
     public List<String> modes() {
         return run.modes();
     }
@@ -216,7 +219,9 @@ public final class RecordedRun {
         }
     }
 
-    /** Empty if the run has none. It may have been compressed since. */
+    /**
+     * Returns the run's history, which is empty if the run has none. The file may have been compressed since the run.
+     */
     public History history() throws IOException {
         if (history == null) {
             Path plain = directory.history();
@@ -228,7 +233,7 @@ public final class RecordedRun {
         return history;
     }
 
-    /** The stored verdict, or for a run that was killed the one that its history allows. */
+    /** Returns the stored verdict, or for a run that was killed the one that its history allows. */
     public RunVerdict verdict() throws IOException {
         if (derived == null) {
             derived = isFinished() ? stored : recheck(history());
@@ -256,7 +261,7 @@ public final class RecordedRun {
         return verdict(history, results);
     }
 
-    /** The run's verdict, given new results for all of its modes. */
+    /** Returns the run's verdict, given new results for all of its modes. */
     public RunVerdict verdict(History history, List<ModeResult> modes) {
         RunRecord recorded = stored.recorded();
         if (history.size() < recorded.operations()) {
@@ -284,9 +289,9 @@ public final class RecordedRun {
     }
 
     /**
-     * The verdict of a check that differs from the run's, such as that of a single mode: only these results count, and
-     * the lost writes of a run that failed, which belong to no mode or model. An expected violation cannot be called
-     * missing, though, if the run itself was inconclusive.
+     * Returns the verdict of a check that differs from the run's, such as that of a single mode: only these results
+     * count, and the lost writes of a run that failed, which belong to no mode or model. An expected violation cannot
+     * be called missing, though, if the run itself was inconclusive.
      */
     public RunVerdict verdictOfOnly(List<ModeResult> modes) {
         LostWrites lost =

@@ -31,12 +31,12 @@ public final class RunJson {
 
     private RunJson() {}
 
-    /** {@code verdict.json}. */
+    /** Returns the text of {@code verdict.json}. */
     public static String verdict(RunResult result) {
         return pretty(tree(result));
     }
 
-    /** The fields of {@code verdict.json}. */
+    /** Returns the fields of {@code verdict.json}. */
     public static ObjectNode tree(RunResult result) {
         RunVerdict verdict = result.verdict();
         ObjectNode root = JSON.createObjectNode();
@@ -96,7 +96,7 @@ public final class RunJson {
         lost.keys().forEach(key -> keys.add(RunFiles.fields(key)));
     }
 
-    /** What was decided while the run went on. */
+    /** Writes what was decided while the run went on. */
     private static void online(ObjectNode json, OnlineResult online) {
         OnlineResult.Stop stop = online.stop();
         if (stop != null) {
@@ -181,7 +181,7 @@ public final class RunJson {
         return Math.round(nanos / 1e5) / 10.0;
     }
 
-    /** {@code suite.json}. */
+    /** Returns the text of {@code suite.json}. */
     public static String suite(Suite suite, SuiteFacts facts, List<RunResult> results) {
         ObjectNode root = JSON.createObjectNode();
         boolean isFinished = results.size() == suite.scenarios().size();

@@ -34,7 +34,10 @@ public final class DiskFaults {
         }
     }
 
-    /** A sentence for each of the last crash points, for the last power failure, and for the disk that they assume. */
+    /**
+     * Returns a sentence for each of the last crash points, for the last power failure, and for the disk that they
+     * assume.
+     */
     public static List<String> sentences(List<FaultSpan> all) {
         List<FaultSpan> faults = all.stream()
                 .filter(FaultSpan::tookEffect)
@@ -82,7 +85,7 @@ public final class DiskFaults {
         return fault.kind() == null ? other : EFFECTS.getOrDefault(fault.kind(), other);
     }
 
-    /** The step at which the fault struck, if any, and what the disks did, each after a space. */
+    /** Returns the step at which the fault struck, if any, and what the disks did, each after a space. */
     public static String details(FaultSpan fault) {
         String step = fault.log().evidence().get(FileStep.EVIDENCE);
         String damage = fault.nodes().stream()

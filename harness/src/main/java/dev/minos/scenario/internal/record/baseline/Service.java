@@ -33,7 +33,9 @@ public record Service(Set<String> servers, Set<String> refusals) {
         refusals = Collections.unmodifiableSet(new TreeSet<>(refusals));
     }
 
-    /** Whether a node has responded without serving the request. A timeout or a lost connection is no refusal. */
+    /**
+     * Returns whether a node has responded without serving the request. A timeout or a lost connection is no refusal.
+     */
     static boolean isRefusal(Reply reply) {
         return !reply.decided() && reply.node() != null;
     }
@@ -55,12 +57,12 @@ public record Service(Set<String> servers, Set<String> refusals) {
         return start.group(1) + words;
     }
 
-    /** Whether the healthy cluster gave a response of this kind. */
+    /** Returns whether the healthy cluster gave a response of this kind. */
     boolean hasRefusal(Reply reply, Collection<String> nodes) {
         return isRefusal(reply) && refusals.contains(kindOf(reply, nodes));
     }
 
-    /** Whether some of these nodes left the request to others. */
+    /** Returns whether some of these nodes left the request to others. */
     boolean isLeftToSome(Collection<String> nodes) {
         return !servers.isEmpty() && !servers.containsAll(nodes) && !refusals.isEmpty();
     }

@@ -14,9 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the responses of a healthy cluster, and says what the cluster owes after its faults. Nodes serve a request at the
- * same time if each served the latest one that it got, so a leader that moves does not make its followers servers. Safe
- * for use by many threads.
+ * Collects the responses of a healthy cluster, and says what the cluster owes after its faults. Nodes serve a request
+ * at the same time if each served the latest one that it got, so a leader that moves does not make its followers
+ * servers. The class is thread-safe.
  */
 public final class ServiceTally {
     /** An endless run without faults could otherwise collect them without a bound. */
@@ -25,7 +25,7 @@ public final class ServiceTally {
     private final SystemUnderTest system;
     private final Map<String, Service> services;
 
-    /** By request, the nodes that served the latest one. */
+    /** For each kind of request, the nodes that served the latest one. */
     private final Map<String, Set<String>> serving = new HashMap<>();
 
     public ServiceTally(SystemUnderTest system, Baseline measured) {
@@ -33,12 +33,15 @@ public final class ServiceTally {
         this.services = new HashMap<>(measured.services());
     }
 
-    /** All changes have one name. Others have their mode and their function, as in {@code consistent read}. */
+    /**
+     * Returns the name of a kind of request. All changes have one name. Other requests have their mode and their
+     * function, as in {@code consistent read}.
+     */
     static String nameOf(Request request) {
         return request.changes() ? Workload.WRITE : request.mode() + " " + request.f();
     }
 
-    /** A mismatch is ignored, because a node may decide it without serving changes. */
+    /** Records a node's response. A mismatch is ignored, because a node may decide it without serving changes. */
     public void responded(String node, Request request, Reply reply) {
         if (reply.isUnsupported() || Reply.MISMATCH.equals(reply.error())) {
             return;
@@ -70,14 +73,16 @@ public final class ServiceTally {
         return Map.copyOf(services);
     }
 
-    /** Whether each node must take a write. A node that has lost its shards in a failover may refuse every key. */
+    /**
+     * Returns whether each node must take a write. A node that has lost its shards in a failover may refuse every key.
+     */
     public boolean owesWritesAtEveryNode() {
         Service writes = services().getOrDefault(Workload.WRITE, Service.UNSEEN);
         return writes.servers().containsAll(system.members())
                 && (!isSharded() || writes.refusals().isEmpty());
     }
 
-    /** Whether a node leaves this read to another, as nodes of the healthy cluster did. */
+    /** Returns whether a node leaves this read to another, as nodes of the healthy cluster did. */
     public boolean excuses(String mode, Reply failure) {
         List<Service> reads = reads(mode);
         if (isSharded()) {
@@ -96,7 +101,10 @@ public final class ServiceTally {
                 .orElse(0);
     }
 
-    /** Minos' own nodes serve every read, and the nodes of a sharded store serve different keys. */
+    /**
+     * Returns the reads of a mode that some nodes leave to others. Minos' own nodes serve every read, and the nodes of
+     * a sharded store serve different keys.
+     */
     private List<Service> leftToSome(String mode) {
         return isSharded() || system.capabilities().contains(Capability.MINOS_NODE)
                 ? List.of()

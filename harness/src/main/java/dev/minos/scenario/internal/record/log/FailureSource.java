@@ -7,13 +7,13 @@ import java.util.List;
 
 /** A system under test that finds failures of its nodes itself. The first one ends the run as violated. */
 public interface FailureSource {
-    /** Those so far. Any thread may call it. */
+    /** Returns the failures so far. Any thread may call this method. */
     List<Clause> failures();
 
     /** Ends the run for a mistake that a client has found, in words that complete "Node n0". */
     void fail(String node, String mistake);
 
-    /** Empty for a system that is no source of failures. */
+    /** Returns the failures that a system has found, or an empty list if it is no source of failures. */
     static List<Clause> failuresOf(SystemUnderTest system) {
         return ForwardingSystem.find(system, FailureSource.class)
                 .map(FailureSource::failures)

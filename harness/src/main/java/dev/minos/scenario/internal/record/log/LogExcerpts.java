@@ -60,7 +60,9 @@ public final class LogExcerpts {
         return byTemplate;
     }
 
-    /** A few lines that no other node has, in order: the most frequent and the latest, with errors preferred. */
+    /**
+     * Returns a few lines that no other node has, in order: the most frequent and the latest, with errors preferred.
+     */
     public List<Line> onlyAt(String node) {
         List<Line> own = lines(node, 1, 1);
         Comparator<Line> latest = Comparator.comparingInt(Line::position).reversed();
@@ -78,7 +80,10 @@ public final class LogExcerpts {
                 .toList();
     }
 
-    /** The most frequent problem that other nodes log too, and the latest such errors: one cause may stop several nodes. */
+    /**
+     * Returns the most frequent problem that other nodes log too, and the latest such errors: one cause may stop
+     * several nodes.
+     */
     public Stream<Line> sharedError(String node) {
         List<Line> shared = lines(node, 2, logs.size());
         return Stream.concat(
@@ -88,7 +93,7 @@ public final class LogExcerpts {
                 .sorted(Comparator.comparingInt(Line::position));
     }
 
-    /** Warnings are often more frequent and later, and must not crowd these out. */
+    /** Returns the latest errors. Warnings are often more frequent and later, and must not crowd the errors out. */
     private static Stream<Line> latestErrors(List<Line> lines) {
         return lines.stream()
                 .filter(line -> LoggedErrors.isError(line.text))

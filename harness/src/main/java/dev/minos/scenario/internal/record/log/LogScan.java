@@ -11,7 +11,7 @@ import java.util.List;
 public final class LogScan {
     private LogScan() {}
 
-    /** Whether any of these nodes has a line with these words. */
+    /** Returns whether any of these nodes has a line with these words. */
     public static boolean tells(Path nodes, List<String> names, String words) throws IOException {
         return unlogged(nodes, names, List.of(words)).isEmpty();
     }

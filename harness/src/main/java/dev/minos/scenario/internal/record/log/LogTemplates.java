@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Counts log lines by template: the line with every word that contains a digit masked. Safe for use by many threads. */
+/** Counts log lines by template: the line with every word that contains a digit masked. The class is thread-safe. */
 public final class LogTemplates {
     private static final int LENGTH = 160;
     private static final int MOST_TEMPLATES = 1000;
@@ -26,7 +26,10 @@ public final class LogTemplates {
         return rare;
     }
 
-    /** Masked words merge with their masked neighbours, so that a time or an address is one {@code #}. */
+    /**
+     * Returns the template of a line. Masked words merge with their masked neighbours, so that a time or an address is
+     * one {@code #}.
+     */
     public static String of(String line) {
         StringBuilder template = new StringBuilder();
         int maskEnd = -1;
@@ -49,7 +52,7 @@ public final class LogTemplates {
         return shortened(template.toString().strip(), LENGTH);
     }
 
-    /** The start of a node's text, without the characters that could disturb a terminal or a page. */
+    /** Returns the start of a node's text, without the characters that could disturb a terminal or a page. */
     public static String printable(String text, int length) {
         return shortened(text, length).replace('\t', ' ').replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?")
                 + (text.length() > length ? "..." : "");

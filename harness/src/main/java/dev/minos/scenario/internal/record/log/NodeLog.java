@@ -111,7 +111,7 @@ public record NodeLog(String node, int total, List<Line> lines) {
         return nearest.stream().sorted(Comparator.comparingLong(Line::nanos)).toList();
     }
 
-    /** For each node, when its log was first seen to have each size. A log that shrank was started anew. */
+    /** Returns, for each node, when its log was first seen to have each size. A log that shrank was started anew. */
     static Map<String, NavigableMap<Long, Long>> arrivals(Path file) throws IOException {
         Map<String, NavigableMap<Long, Long>> all = new HashMap<>();
         RunFiles.lines(file, line -> {
@@ -130,7 +130,10 @@ public record NodeLog(String node, int total, List<Line> lines) {
         return all;
     }
 
-    /** The log of a node, oldest line first; empty where there is none. Of a long one, the lines around the moments stay. */
+    /**
+     * Reads the log of a node, oldest line first. The result is empty where there is no log. Of a long log, the lines
+     * around the moments stay.
+     */
     static NodeLog read(Path file, String node, Instant started, NavigableMap<Long, Long> arrivals, List<Long> moments)
             throws IOException {
         Reading reading = new Reading(started, arrivals, moments);
@@ -211,15 +214,15 @@ public record NodeLog(String node, int total, List<Line> lines) {
         }
     }
 
-    /** The page says when a line was written in its own way. */
+    /** Returns the line without its leading date, because the page shows the time in its own way. */
     private static String undated(String line) {
         Matcher date = DATE.matcher(line);
         return date.lookingAt() ? line.substring(date.end()).strip() : line;
     }
 
     /**
-     * When a line was written, since the start of the run; null where it does not say. A timestamp in whole seconds gives
-     * the moment of that second that is nearest to the line's arrival.
+     * Returns when a line was written, since the start of the run, or null where it does not say. A timestamp in whole
+     * seconds gives the moment of that second that is nearest to the line's arrival.
      */
     static @Nullable Long nanos(String line, Instant started, long arrivedNanos) {
         Matcher date = DATE.matcher(line.length() > DATE_WITHIN ? line.substring(0, DATE_WITHIN) : line);
@@ -243,8 +246,8 @@ public record NodeLog(String node, int total, List<Line> lines) {
     }
 
     /**
-     * At most about so many bytes of it: first the lines nearest to these moments, which take turns, then warnings and errors,
-     * then a part of the rest.
+     * Returns at most about so many bytes of the log: first the lines nearest to these moments, which take turns, then
+     * warnings and errors, then a part of the rest.
      */
     public NodeLog shortened(List<Long> moments, int bytes) {
         BitSet kept = new BitSet();
@@ -254,7 +257,10 @@ public record NodeLog(String node, int total, List<Line> lines) {
         return new NodeLog(node, total, kept.stream().mapToObj(lines::get).toList());
     }
 
-    /** Four lines after a moment for each one before it, because a line arrives after it was written. Returns the bytes left. */
+    /**
+     * Keeps the lines near the moments: four lines after a moment for each one before it, because a line arrives after
+     * it was written. Returns the bytes left.
+     */
     private int takeNear(List<Long> moments, int bytes, BitSet kept) {
         int[] starts = moments.stream().mapToInt(this::firstFrom).toArray();
         int left = bytes;
@@ -272,13 +278,13 @@ public record NodeLog(String node, int total, List<Line> lines) {
         return left;
     }
 
-    /** The index of the first line at or after this time. */
+    /** Returns the index of the first line at or after this time. */
     private int firstFrom(long nanos) {
         Comparator<Line> laterIfEqual = (line, key) -> line.nanos() < key.nanos() ? -1 : 1;
         return -1 - Collections.binarySearch(lines, new Line(nanos, "", 0), laterIfEqual);
     }
 
-    /** Evenly from a part that is too long. */
+    /** Keeps the lines of a part, evenly spaced if the part is too long. Returns the bytes that are left. */
     private int take(IntPredicate isOfPart, int bytes, BitSet kept) {
         int[] part = IntStream.range(0, lines.size())
                 .filter(i -> !kept.get(i) && isOfPart.test(i))
@@ -297,7 +303,7 @@ public record NodeLog(String node, int total, List<Line> lines) {
         return Math.min(LINE_LENGTH, line.text().length()) * 2 + 20;
     }
 
-    /** How many lines of the file are not among these. */
+    /** Returns how many lines of the file are not in this log. */
     public int left() {
         return total - lines.stream().mapToInt(Line::times).sum();
     }

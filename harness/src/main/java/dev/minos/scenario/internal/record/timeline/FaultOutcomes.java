@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the fault log while a run goes on. It keeps the spans of the faults, and a sentence for each fault that did not go as
- * planned. Safe for use by many threads.
+ * Follows the fault log while a run goes on. It keeps the spans of the faults, and a sentence for each fault that did
+ * not go as planned. The class is thread-safe.
  */
 public final class FaultOutcomes {
     /** The reason in the log for a fault that a person has healed. */
@@ -37,10 +37,10 @@ public final class FaultOutcomes {
     private final List<String> unshown = new ArrayList<>();
     private final List<String> late = new ArrayList<>();
     private final List<String> cutShort = new ArrayList<>();
-    /** By the fault's id. */
+    /** The faults that could not be healed, by id. */
     private final Map<Integer, FaultSpan> unhealed = new LinkedHashMap<>();
 
-    /** How many were in force and met nothing, and how many were healed after they had met something. */
+    /** How many faults were in force and met nothing, and how many were healed after they had met something. */
     private int fruitless;
 
     private int fruitful;
@@ -97,7 +97,10 @@ public final class FaultOutcomes {
         }
     }
 
-    /** The node was down, so the span stays. An upgrade takes effect however the old build has ended. */
+    /**
+     * Records a stop that needed SIGKILL. The node was down, so the span stays. An upgrade takes effect however the old
+     * build has ended.
+     */
     private void noteForcedStop(FaultSpan stop) {
         String forced = stop.log().evidence().get(GracefulStop.FORCED);
         if (forced == null) {
@@ -117,7 +120,7 @@ public final class FaultOutcomes {
         }
     }
 
-    /** What is broken at this moment, as one line; null when nothing is. */
+    /** Returns what is broken at this moment, as one line, or null when nothing is. */
     public synchronized @Nullable String inForce() {
         String lines = spans.values().stream()
                 .filter(span -> span.toNanos() == Interval.OPEN)
@@ -174,12 +177,12 @@ public final class FaultOutcomes {
         return List.copyOf(late);
     }
 
-    /** Faults that a person has healed, a sentence each. */
+    /** Returns the faults that a person has healed, a sentence each. */
     public synchronized List<String> cutShort() {
         return List.copyOf(cutShort);
     }
 
-    /** Faults that were skipped, failed or were cut short, a sentence each. */
+    /** Returns the faults that were skipped, failed or were cut short, a sentence each. */
     public synchronized List<String> troubles() {
         List<String> all = new ArrayList<>(skipped);
         all.addAll(unshown);
@@ -188,17 +191,23 @@ public final class FaultOutcomes {
         return all;
     }
 
-    /** Faults that found no target, met nothing while they were active, or were no graceful stop, a sentence each. */
+    /**
+     * Returns the faults that found no target, met nothing while they were active, or were no graceful stop, a sentence
+     * each.
+     */
     public synchronized List<String> skipped() {
         return List.copyOf(skipped);
     }
 
-    /** The stops that needed SIGKILL, a sentence each. */
+    /** Returns the stops that needed SIGKILL, a sentence each. */
     public synchronized List<String> forcedStops() {
         return List.copyOf(forcedStops);
     }
 
-    /** Sentences on the stops that needed SIGKILL, apart from those that the verdict has already; may be empty. */
+    /**
+     * Returns sentences on the stops that needed SIGKILL, apart from those that the verdict has already. The result may
+     * be empty.
+     */
     public synchronized String forcedStopsApartFrom(List<String> reported) {
         return forcedStops.stream()
                 .distinct()
@@ -207,22 +216,25 @@ public final class FaultOutcomes {
                 .collect(Collectors.joining(" "));
     }
 
-    /** Whether there were faults, and all the time nothing that they could have hit. */
+    /** Returns whether there were faults, and all the time nothing that they could have hit. */
     public synchronized boolean metNothing() {
         return fruitless > 0 && fruitful == 0 && unhealed.isEmpty() && inForce() == null;
     }
 
-    /** Faults that could not be injected or did not show, a sentence each. */
+    /** Returns the faults that could not be injected or did not show, a sentence each. */
     public synchronized List<String> unshown() {
         return List.copyOf(unshown);
     }
 
-    /** Faults that are in force still, as far as anybody knows, a sentence each. */
+    /** Returns the faults that are in force still, as far as anybody knows, a sentence each. */
     public synchronized List<String> unhealed() {
         return unhealedApartFrom(List.of());
     }
 
-    /** Those that are not explained by these nodes' crashes. A node that cannot start again is the store's failure. */
+    /**
+     * Returns a sentence for each unhealed fault that these nodes' crashes do not explain. A node that cannot start
+     * again is the store's failure.
+     */
     public synchronized List<String> unhealedApartFrom(List<String> crashed) {
         return unhealed.values().stream()
                 .filter(fault -> Collections.disjoint(fault.nodes(), crashed)

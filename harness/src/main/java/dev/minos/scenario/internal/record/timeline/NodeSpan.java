@@ -28,7 +28,7 @@ public record NodeSpan(
         return role.equals(LEADER);
     }
 
-    /** Such as {@code a follower in term 7}. */
+    /** Describes the node's state, such as {@code a follower in term 7}. */
     String text() {
         String what = role.equals(DOWN) ? "unresponsive" : role.equals(UNKNOWN) ? "running" : "a " + role;
         return (leads() ? "the leader" : what) + (term > 0 ? " in term " + term : "");

@@ -36,7 +36,7 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
 
     /** An event; {@code toNanos} is {@link Long#MAX_VALUE} if the run ended first. */
     public record Event(String kind, String node, String detail, long fromNanos, long toNanos) {
-        /** Of a snapshot: whether the node received it from another. */
+        /** Returns whether the node received the snapshot of this event from another node. */
         public boolean isReceipt() {
             return SnapshotReceipts.isReceipt(detail);
         }
@@ -44,7 +44,7 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
 
     /** A fault that took effect, and the kinds of event that were in progress at any node when its injection began. */
     public record Strike(int id, String fault, Set<String> during, boolean neededSigkill) {
-        /** The kind of fault that it has tested: a stop that needed SIGKILL was a kill. */
+        /** Returns the kind of fault that the strike has tested: a stop that needed SIGKILL was a kill. */
         public String testedVerb() {
             return FaultKind.find(fault)
                     .filter(kind -> neededSigkill)
@@ -57,7 +57,7 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
         }
     }
 
-    /** Absent files read as empty. */
+    /** Reads the events of a run. Absent files read as empty. */
     static RunEvents read(Path run, List<FaultSpan> faults) throws IOException {
         List<Event> events = events(run.resolve(FILE));
         List<Strike> strikes = new ArrayList<>();

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The nodes that are up and the links that deliver messages while some faults are active. Only the given nodes count towards
- * a majority; a service or a non-voting member does not. Immutable.
+ * The nodes that are up and the links that deliver messages while some faults are active. Only the given nodes count
+ * towards a majority; a service or a non-voting member does not. Instances are immutable.
  */
 public final class Topology {
     private final List<String> nodes;
@@ -124,7 +124,10 @@ public final class Topology {
         return hasClique(nodes.stream().filter(node -> !isDown(node)).toList(), size);
     }
 
-    /** This is the bounded search for a vertex cover: either the node with the most cuts stays out, or all that it has lost do. */
+    /**
+     * Returns whether so many of the nodes are all linked to each other. This is the bounded search for a vertex cover:
+     * either the node with the most cuts stays out, or all nodes that it is cut from do.
+     */
     private boolean hasClique(List<String> among, int size) {
         String worst = "";
         List<String> lost = List.of();

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class InitialValues {
     private InitialValues() {}
 
-    /** As many keys as the workload has: the prefix and a number from 0. */
+    /** Returns as many keys as the workload has: the prefix and a number from 0. */
     public static List<String> keys(Workload workload, String prefix) {
         return IntStream.range(0, workload.keys()).mapToObj(key -> prefix + key).toList();
     }

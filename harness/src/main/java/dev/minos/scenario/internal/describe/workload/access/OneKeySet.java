@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A set as the value of one key, for a system without range scans: a stamp, then the elements. Every change is a
- * compare-and-set with a new stamp, so no value recurs. Belongs to one thread.
+ * compare-and-set with a new stamp, so no value recurs. An instance belongs to one thread.
  */
 public final class OneKeySet {
     /** The value of a set that nothing has changed. */
@@ -39,7 +39,7 @@ public final class OneKeySet {
         this.client = session.number();
     }
 
-    /** The elements that a read of a set's key returned. */
+    /** Returns the elements that a read of a set's key returned. */
     public static List<String> elements(Reply read) {
         return elements(read.value());
     }
@@ -57,7 +57,10 @@ public final class OneKeySet {
         return change(set, element, elements -> Stream.concat(elements, Stream.of(element)));
     }
 
-    /** Also writes if the element is missing: only the compare-and-set proves that the read was current. */
+    /**
+     * Removes an element. It writes even if the element is missing, because only the compare-and-set proves that the
+     * read was current.
+     */
     public Reply remove(String set, String element) {
         return change(set, null, elements -> elements.filter(other -> !other.equals(element)));
     }

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a write that is to happen once until the store has decided it: to the client's node first, then to the others in
- * turn, as a client of an application does that must know. Belongs to one thread.
+ * Sends a write that is to happen once until the store has decided it: to the client's node first, then to the others
+ * in turn, as a client of an application does that must know. An instance belongs to one thread.
  *
  * <p>Only an answer that decides ends it (it happened, or its condition did not hold): when some attempt was lost, the
  * definite failure of a later one says nothing of the lost one. Once clients shall stop it goes on for {@value
@@ -107,7 +107,7 @@ public final class Retries {
         }
     }
 
-    /** Whether clients shall stop, and had time to. */
+    /** Returns whether the clients have been told to stop and their grace period is over. */
     private boolean isOver() {
         if (!run.isStopping()) {
             return false;

@@ -47,7 +47,10 @@ final class BankClients implements WorkloadClients {
         }
     }
 
-    /** Every attempt uses new accounts: an indeterminate one could reset the balances at any later time. */
+    /**
+     * Opens the accounts of a mode. Every attempt uses new accounts: an indeterminate one could reset the balances at
+     * any later time.
+     */
     private Reply open(ClientSession session, String mode) {
         List<String> accounts = Stream.generate(() -> "a" + opened++)
                 .limit(run.workload().keys())
@@ -61,7 +64,10 @@ final class BankClients implements WorkloadClients {
                 reply -> null);
     }
 
-    /** A snapshot from before the set-up is no anomaly, so clients start only when no node returns one. */
+    /**
+     * Returns a clause about a node that does not return the accounts yet, or null. A snapshot from before the set-up
+     * is no anomaly, so clients start only when no node returns one.
+     */
     private @Nullable String missingAccounts(ClientSession session, String mode) {
         Transaction read = readOfAll(accounts(mode), mode);
         for (String node : run.system().members()) {

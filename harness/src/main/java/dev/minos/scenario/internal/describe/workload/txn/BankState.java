@@ -29,7 +29,7 @@ final class BankState implements WorkloadState {
     private final Workload workload;
     private final int balance;
     private final LossProof transfers;
-    /** By key, the transaction that opened its accounts. */
+    /** The transaction that opened the accounts of each key. */
     private final Map<String, Operation> openings = new LinkedHashMap<>();
 
     BankState(History history, Workload workload, int balance) {

@@ -48,7 +48,9 @@ public final class BankWorkload implements WorkloadProvider, Range.Declared {
                 .setting(BALANCE, balance);
     }
 
-    /** These rule out both read skew and lost updates. */
+    /**
+     * Returns whether a claimed guarantee requires a pass, as those do that rule out both read skew and lost updates.
+     */
     private static boolean isRequiredBy(Guarantee claim) {
         return switch (claim) {
             case LINEARIZABLE, STRICT_SERIALIZABLE, SERIALIZABLE, SNAPSHOT_ISOLATION, REPEATABLE_READ -> true;
@@ -67,8 +69,9 @@ public final class BankWorkload implements WorkloadProvider, Range.Declared {
     }
 
     /**
-     * A replica that restarts may go back to a snapshot without any account, which only a real-time guarantee forbids. The
-     * last read stays, so that accounts which never return are still reported.
+     * Returns the history without the reads that found no account. A replica that restarts may go back to a snapshot
+     * without any account, which only a real-time guarantee forbids. The last read stays, so that accounts which never
+     * return are still reported.
      */
     private static History withoutReadsBeforeOpening(History history) {
         IntPredicate isRead =

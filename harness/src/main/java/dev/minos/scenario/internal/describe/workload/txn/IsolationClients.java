@@ -16,7 +16,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** The clients of {@code list-append} and {@code rw-register}. Safe for use by many threads. */
+/** The clients of {@code list-append} and {@code rw-register}. The class is thread-safe. */
 final class IsolationClients implements WorkloadClients {
 
     private final boolean ofLists;

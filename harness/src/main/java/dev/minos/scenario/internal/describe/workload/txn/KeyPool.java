@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of one mode. A fixed number are live; one that has had enough writes is replaced, which keeps lists short.
- * Once the last write to a retired key has completed, the key is due for a read that shows the order of its writes.
- * Safe for use by many threads.
+ * Once the last write to a retired key has completed, the key is due for a read that shows the order of its writes. The
+ * class is thread-safe.
  */
 final class KeyPool {
     private final Supplier<String> names;
     private final int writesPerKey;
     private final List<String> live = new ArrayList<>();
-    /** Of the live keys, and of retired ones with writes in flight. */
+    /** The counts of the live keys, and of retired ones with writes in flight. */
     private final Map<String, Counts> counts = new HashMap<>();
 
     private final Queue<String> due = new ArrayDeque<>();
@@ -50,12 +50,12 @@ final class KeyPool {
         return key;
     }
 
-    /** A random live key. Some are chosen more often than others, so that transactions conflict. */
+    /** Returns a random live key. Some are chosen more often than others, so that transactions conflict. */
     synchronized String pick(SplittableRandom random) {
         return live.get(skewed(live.size(), random));
     }
 
-    /** So many different live keys, or all if there are fewer. They are chosen as by {@link #pick}. */
+    /** Returns {@code count} different live keys, or all if there are fewer. They are chosen as by {@link #pick}. */
     synchronized List<String> pickDistinct(int count, SplittableRandom random) {
         List<String> left = new ArrayList<>(live);
         List<String> picked = new ArrayList<>();
@@ -69,7 +69,7 @@ final class KeyPool {
         return Math.min(random.nextInt(bound), random.nextInt(bound));
     }
 
-    /** A write to a random live key. The caller must report its outcome to {@link #completed}. */
+    /** Returns a write to a random live key. The caller must report its outcome to {@link #completed}. */
     synchronized Write write(SplittableRandom random) {
         String key = pick(random);
         Counts its = Objects.requireNonNull(counts.get(key));
@@ -77,7 +77,7 @@ final class KeyPool {
         return new Write(key, ++its.lastValue);
     }
 
-    /** Failed writes do not count, so an outage does not use up keys. */
+    /** Records the outcome of a write. Failed writes do not count, so an outage does not use up keys. */
     synchronized void completed(String key, Outcome outcome) {
         Counts its = Objects.requireNonNull(counts.get(key));
         its.inFlight--;
@@ -90,7 +90,7 @@ final class KeyPool {
         }
     }
 
-    /** A retired key that the caller should read; null if there is none. */
+    /** Returns a retired key that the caller should read, or null if there is none. */
     synchronized @Nullable String takeRetired() {
         return due.poll();
     }

@@ -16,8 +16,8 @@ final class Transactions {
     private Transactions() {}
 
     /**
-     * A workload whose only operation is {@code MODE-txn}. Every mode has keys of its own and is checked alone: weak
-     * transactions that wrote the keys of a strong mode would cause anomalies there.
+     * Returns a workload whose only operation is {@code MODE-txn}. Every mode has keys of its own and is checked alone:
+     * weak transactions that wrote the keys of a strong mode would cause anomalies there.
      */
     static WorkloadDefinition workload(String name, String description) {
         return new WorkloadDefinition(name, description)
@@ -28,7 +28,7 @@ final class Transactions {
     }
 
     /**
-     * The entries of a successful reply, one for each step.
+     * Returns the entries of a successful reply, one for each step.
      *
      * @throws IllegalStateException if the system's client does not follow the contract of {@link Transaction}
      */
