@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Two runs (or suites) side by side, before and after a change: verdicts that differ first, then what each read mode
- * cost in both. One page that is self-contained. One thread.
+ * cost in both. One page that is self-contained. Instances are for one thread.
  */
 public final class ComparisonPage {
     public static final String FILE = "comparison.html";
@@ -77,7 +77,10 @@ public final class ComparisonPage {
         return Page.write(target.resolve(FILE), page.html(before, after, told));
     }
 
-    /** The runs by scenario. A replay is called NAME-N; {@code names} collects the scenario of each, for its own replays. */
+    /**
+     * Returns the runs by scenario. A replay is called NAME-N; {@code names} collects the scenario of each, for its own
+     * replays.
+     */
     private static Map<String, List<Digest>> digests(Path directory, Map<String, String> names) throws IOException {
         Map<String, List<Digest>> digests = new LinkedHashMap<>();
         for (Path run : RunDirectories.runsOf(directory)) {
@@ -142,7 +145,7 @@ public final class ComparisonPage {
         return counted.isEmpty() ? all : counted;
     }
 
-    /** The worst run gives the verdicts of all replays. */
+    /** Returns the worst run of a scenario, which gives the verdicts of all its replays. */
     private static Digest digest(Map<String, List<Digest>> digests, String scenario) {
         return Collections.max(
                 runs(digests, scenario),
@@ -237,7 +240,10 @@ public final class ComparisonPage {
                     / runs.stream().mapToDouble(Digest::seconds).sum();
         }
 
-        /** A run without the figure gives a negative number. */
+        /**
+         * Returns the range of a figure over the runs, as text. A run without the figure gives a negative number, and
+         * is left out.
+         */
         String range(ToDoubleFunction<Side> figure) {
             DoubleSummaryStatistics all = runs.stream()
                     .mapToDouble(one -> figure.applyAsDouble(new Side(one, List.of(one), kind)))
@@ -300,7 +306,10 @@ public final class ComparisonPage {
                 rows);
     }
 
-    /** No row if neither run has a value. A run of an older version may lack one, which is no change. */
+    /**
+     * Returns a row of words, or nothing if neither run has a value. A run of an older version may lack one, which is
+     * no change.
+     */
     private static Markup words(String name, String then, String now) {
         boolean changed = !then.isEmpty() && !now.isEmpty() && !then.equals(now);
         return Markup.when(
@@ -326,7 +335,7 @@ public final class ComparisonPage {
         return value >= 100 ? Formats.count(Math.round(value)) : String.format(Locale.ROOT, "%.1f", value);
     }
 
-    /** No row if neither run has a figure. */
+    /** Returns a row of availabilities, or nothing if neither run has a figure. */
     private static Markup availability(Availability.Scope scope, Side then, Side now) {
         Availability.Share old = then.figures().availability(scope);
         Availability.Share share = now.figures().availability(scope);
@@ -360,7 +369,7 @@ public final class ComparisonPage {
         return Math.abs(points) < 0.05 ? "same" : String.format(Locale.ROOT, "%+.1f points", points);
     }
 
-    /** Both runs' answers a second over their course, each from its own first request on. */
+    /** Returns a chart of both runs' responses a second, each from its own first request on. */
     private static Markup curve(Digest then, Digest now) {
         double most = 1;
         for (int i = 0; i < then.answered().length; i++) {

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 
 /**
  * Writes {@code report.html}: one page for one run, or for a suite with the runs of all its scenarios. The page opens
- * from disk, is self-contained, and stays under 10 MB however long the run was. One thread.
+ * from disk, is self-contained, and stays under 10 MB however long the run was. Instances are for one thread.
  */
 public final class ReportPage {
     public static final String FILE = "report.html";
@@ -74,12 +74,18 @@ public final class ReportPage {
         return write(runOrSuiteDirectory, Run.Source.STORED);
     }
 
-    /** Like {@link #write}, but checks each history again as {@code minos check} does. It changes no {@code verdict.json}. */
+    /**
+     * Writes the page like {@link #write}, but checks each history again as {@code minos check} does. It changes no
+     * {@code verdict.json}.
+     */
     public static Path recheckAndWrite(Path runOrSuiteDirectory) throws IOException {
         return write(runOrSuiteDirectory, Run.Source.RECHECK);
     }
 
-    /** Returns the story of the failure with this key, the first anomaly of each failed mode, and the nodes, for a search's page. Not API. */
+    /**
+     * Returns the story of the failure with this key, the first anomaly of each failed mode, and the nodes, for a
+     * search's page. This method is not API.
+     */
     public static List<Markup> counterexamples(Path runDirectory, String key) throws IOException {
         Run run = Run.read(runDirectory.toRealPath(), Run.Source.STORED);
         RecordedRun recorded = Objects.requireNonNull(run.recorded());
@@ -100,7 +106,7 @@ public final class ReportPage {
         return parts;
     }
 
-    /** The page that {@link #write} would write. */
+    /** Returns the page that {@link #write} would write. */
     static String html(Path runOrSuiteDirectory) throws IOException {
         return new ReportPage(runOrSuiteDirectory.toRealPath(), Run.Source.STORED).html();
     }
@@ -170,7 +176,7 @@ public final class ReportPage {
         }
     }
 
-    /** What is left for the charts of one run. */
+    /** Returns how many bytes are left for the charts of one run. */
     private static int room(Markup section, Markup timeline, int runs) {
         int taken = section.html().getBytes(StandardCharsets.UTF_8).length
                 - timeline.html().length();

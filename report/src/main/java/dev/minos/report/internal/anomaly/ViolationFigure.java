@@ -116,7 +116,7 @@ public record ViolationFigure(Run run, Violation violation, List<Operation> oper
                         .markup(operations.size()));
     }
 
-    /** At most {@code limit} operations: the first ones, or those that lead up to the culprit. */
+    /** Returns at most {@code limit} operations: the first ones, or those that lead up to the culprit. */
     private static List<Operation> excerpt(List<Operation> operations, int culprit, int limit) {
         int afterCulprit = operations.stream().map(Operation::index).toList().indexOf(culprit) + 1;
         int end = Math.min(operations.size(), Math.max(limit, afterCulprit));

@@ -250,7 +250,7 @@ final class ViolationPicture {
         return bars;
     }
 
-    /** As {@code kindCss} in {@code common.js}. */
+    /** Returns the colour of a group, as {@code kindCss} in {@code common.js} does. */
     private static String colour(int group) {
         return "var(--kind-" + group + ", hsl(" + Math.round(group * 137.5 % 360) + " 60% 50%))";
     }
@@ -327,7 +327,7 @@ final class ViolationPicture {
                                 text)));
     }
 
-    /** What the node took itself and others for. */
+    /** Returns the role, leader and term that the node reported. */
     private static String said(NodeSpan span) {
         String leader = span.leader();
         String role = span.role().equals(NodeSpan.DOWN) ? "no response" : span.role();

@@ -41,7 +41,7 @@ public final class WhySection {
         operations = find();
     }
 
-    /** The first violation of each name, then the earliest others. */
+    /** Returns the first violation of each name, then the earliest others. */
     private List<Violation> drawn(ModeResult mode) {
         Map<String, Violation> firstOfName = new LinkedHashMap<>();
         violations(run, mode).forEach(violation -> firstOfName.putIfAbsent(violation.name(), violation));
@@ -51,7 +51,10 @@ public final class WhySection {
                 .toList();
     }
 
-    /** The operations that any drawn violation names, by the index of their invocation. Notes their groups. */
+    /**
+     * Returns the operations that any drawn violation names, by the index of their invocation. It also records their
+     * groups.
+     */
     private Map<Integer, Operation> find() {
         Set<Integer> wanted = new HashSet<>();
         run.verdicts().forEach(mode -> drawn(mode).forEach(violation -> wanted.addAll(violation.operations())));
@@ -71,7 +74,7 @@ public final class WhySection {
         return found;
     }
 
-    /** The operations of the drawn violations, whose messages and log lines a page keeps before others. */
+    /** Returns the operations of the drawn violations, whose messages and log lines a page keeps before others. */
     public List<Operation> cited() {
         return run.verdicts().stream()
                 .sorted(Comparator.comparing(mode -> status(run, mode)))
@@ -95,12 +98,17 @@ public final class WhySection {
                 : Markup.of("<section class=\"why\"><h3>Anomalies</h3>{}</section>", parts);
     }
 
-    /** The anomaly that the terminal draws too: a result lists its most telling one first. There must be one. */
+    /**
+     * Returns the anomaly that the terminal draws too: a result lists its most telling one first. There must be one.
+     */
     public Markup mostTelling(ModeResult mode) {
         return figure(mode, drawn(mode).get(0));
     }
 
-    /** Lost writes fail a mode that allows anything, but do not make its stale reads unexpected. */
+    /**
+     * Returns the status of a mode's violations. Lost writes fail a mode that allows anything, but do not make its
+     * stale reads unexpected.
+     */
     public static ModeStatus.Kind status(Run run, ModeResult mode) {
         boolean isAllowed = ModeStatus.Kind.ofViolation(mode) == ModeStatus.Kind.ALLOWED;
         return isAllowed && losses(run, mode).isEmpty()
@@ -108,7 +116,7 @@ public final class WhySection {
                 : run.judgement().status(mode).kind();
     }
 
-    /** The anomaly that the section shows first. */
+    /** Returns the anomaly that the section shows first. */
     public static Optional<Violation> first(Run run) {
         return run.verdicts().stream()
                 .filter(mode -> mode.verdict() == ModeResult.Word.VIOLATED)
@@ -161,7 +169,9 @@ public final class WhySection {
         };
     }
 
-    /** The verdict may count more violated keys than it explains. */
+    /**
+     * Returns a list of the violations that are not drawn. The verdict may count more violated keys than it explains.
+     */
     private Markup others(ModeResult mode, List<Violation> drawn) {
         List<Markup> listed = violations(run, mode).stream()
                 .filter(violation -> !drawn.contains(violation))

@@ -100,7 +100,7 @@ public record Run(
         return recorded == null ? null : recorded.files().path();
     }
 
-    /** The warnings of the preflight and of the checks, a sentence each. */
+    /** Returns the warnings of the preflight and of the checks, a sentence each. */
     public List<String> warnings() throws IOException {
         List<String> all = new ArrayList<>(judgement.warnings());
         if (recorded != null) {
@@ -109,12 +109,12 @@ public record Run(
         return all;
     }
 
-    /** Whether only its suite tells of it, because it was deleted or never started. */
+    /** Returns whether the run is known only from its suite, because it was deleted or never started. */
     public boolean lacksFiles() {
         return recorded != null && !recorded.exists();
     }
 
-    /** Zero if the scenario has none that can be read. */
+    /** Returns the scenario's warm-up, or zero if it has none that can be read. */
     private static Duration warmUp(Path scenario) throws IOException {
         if (!Files.isRegularFile(scenario)) {
             return Duration.ZERO;
@@ -135,7 +135,7 @@ public record Run(
         }
     }
 
-    /** A history without the other files of a run. */
+    /** Returns a run that is only a history, without the other files of a run. */
     public static Run of(String anchor, History history, RunVerdict judgement) {
         long start = IntStream.range(0, history.size())
                 .mapToLong(history::invokedNanos)
@@ -156,12 +156,12 @@ public record Run(
                 Duration.ZERO);
     }
 
-    /** The verdicts in the order of the system's read modes. */
+    /** Returns the verdicts in the order of the system's read modes. */
     public List<ModeResult> verdicts() {
         return info.inOrder(judgement);
     }
 
-    /** The measures of a mode as JSON; missing if it has none. */
+    /** Returns the measures of a mode as JSON, or a missing node if it has none. */
     public JsonNode measures(ModeResult mode) {
         ModeConsistency measured = mode.measures();
         if (measured == null) {
@@ -172,7 +172,7 @@ public record Run(
         return json;
     }
 
-    /** When clients were told to stop: what comes later are questions of the testbed. */
+    /** Returns when the clients were told to stop. Later requests are those of the testbed. */
     public long servedUntilNanos() {
         return info.endedNanos() > startNanos ? Math.min(info.endedNanos(), endNanos) : endNanos;
     }
@@ -180,7 +180,7 @@ public record Run(
     /** A part of the run that charts mark. */
     public record Phase(String name, long fromNanos, long toNanos) {}
 
-    /** The warm-up and the time after the clients were stopped, as far as the run has them. */
+    /** Returns the warm-up and the time after the clients were stopped, as far as the run has them. */
     public List<Phase> phases() {
         List<Phase> phases = new ArrayList<>();
         long stopped = servedUntilNanos();
@@ -195,7 +195,7 @@ public record Run(
         return phases;
     }
 
-    /** How long clients asked, at least a moment. */
+    /** Returns for how many seconds the clients sent requests. The result is always positive. */
     public double servedSeconds() {
         return Math.max(1e-9, (servedUntilNanos() - startNanos) / 1e9);
     }

@@ -28,7 +28,7 @@ public final class RunDirectories {
         return Files.exists(directory.resolve("suite.json"));
     }
 
-    /** The directory itself when it is a run, or the runs in it in the order in which they were made. */
+    /** Returns the directory itself when it is a run, or the runs in it in the order in which they were made. */
     public static List<Path> runsOf(Path directory) throws IOException {
         if (isRun(directory)) {
             return List.of(directory);
@@ -39,12 +39,12 @@ public final class RunDirectories {
                 started.put(child, RunInfo.read(child).started());
             }
         }
-        // One that was skipped has no beginning, and comes last.
+        // A run that was skipped has no beginning, and comes last.
         Stream<Path> runs = started.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(
                         Comparator.comparing(String::isEmpty).thenComparing(String::compareTo)))
                 .map(Map.Entry::getKey);
-        // Those that an interrupted suite never started, and those that were deleted, have no directory.
+        // The runs that an interrupted suite never started, and those that were deleted, have no directory.
         return Stream.concat(runs, RecordedRun.ofSuite(directory).stream())
                 .distinct()
                 .toList();

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.StringJoiner;
 
 /**
- * One page for any number of histories that have no run directory. Each history is rendered when it is added, so only one
- * is in memory at a time. One thread.
+ * One page for any number of histories that have no run directory. Each history is rendered when it is added, so only
+ * one is in memory at a time. Instances are for one thread.
  */
 public final class HistoryReport {
     /** The size of sections and chart data, without timelines. Beyond it, further histories get only a summary. */
@@ -74,13 +74,13 @@ public final class HistoryReport {
                 body));
     }
 
-    /** A file that got no verdict, for instance because it could not be read. */
+    /** Adds a file that got no verdict, for instance because it could not be read. */
     public void addUnchecked(String file, String reason) {
         Markup summary = Markup.of("<p><bdi>{}</bdi></p>", Formats.visible(reason, 900));
         entries.add(new Entry(nextAnchor(), file, Conclusion.UNKNOWN, "Not checked", "", summary, Markup.NONE));
     }
 
-    /** A line about a scenario that a suite left out. It does not change the outcome. */
+    /** Adds a line about a scenario that a suite left out. It does not change the outcome. */
     public void addSkipped(String line) {
         skipped.add(Markup.of("<p><bdi>{}</bdi></p>", Formats.visible(line, 900)));
     }
@@ -93,7 +93,7 @@ public final class HistoryReport {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
-    /** The page; at least one file must have been added. */
+    /** Returns the page. At least one file must have been added. */
     public String html() {
         List<Entry> sorted = entries.stream()
                 .sorted(Comparator.comparing(Entry::outcome).reversed())
@@ -131,7 +131,7 @@ public final class HistoryReport {
         return Page.report(title, main, "{" + charts + "}");
     }
 
-    /** The end of a long path tells files apart. */
+    /** Returns the name of a file. A long path keeps its end, which tells files apart. */
     private static String name(Entry entry) {
         String file = entry.file();
         return Formats.visible(file.length() > 160 ? "…" + file.substring(file.length() - 160) : file, 200);
@@ -209,7 +209,7 @@ public final class HistoryReport {
             figures = Collections.unmodifiableMap(new LinkedHashMap<>(figures));
         }
 
-        /** The outcome in a word or two, such as "Linearizable" or "As expected". */
+        /** Returns the outcome in a word or two, such as "Linearizable" or "As expected". */
         String label() {
             if (isOfRun || verdict.conclusion() != Conclusion.EXPECTED) {
                 return Formats.outcome(verdict.conclusion());

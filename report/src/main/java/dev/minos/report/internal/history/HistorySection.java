@@ -46,7 +46,7 @@ final class HistorySection {
         groups = OperationGroups.byFunction(history);
     }
 
-    /** The verdict of each mode, and the warnings. */
+    /** Returns the verdict of each mode, and the warnings. */
     Markup summary() {
         return Markup.of(
                 "{}<ul class=\"sentences\">{}</ul>{}",
@@ -129,7 +129,7 @@ final class HistorySection {
         return markup(timeline, Markup.NONE);
     }
 
-    /** The first anomaly in words, for a page that has no room left. */
+    /** Returns the first anomaly in words, for a page that has no room left. */
     Markup brief() {
         return Markup.of(
                 "{}<p class=\"hint\">The page has reached its size limit. Check this file separately for details.</p>",

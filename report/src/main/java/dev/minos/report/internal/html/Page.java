@@ -18,12 +18,12 @@ public final class Page {
 
     private Page() {}
 
-    /** A page without charts and without any script. */
+    /** Returns a page without charts and without any script. */
     public static String still(String title, Markup main) {
         return html(title, STILL, Markup.NONE, main);
     }
 
-    /** A page with charts; {@code data} is the JSON that the scripts find in the element {@code minos-data}. */
+    /** Returns a page with charts; {@code data} is the JSON that the scripts find in the element {@code minos-data}. */
     public static String of(String title, Markup main, String data, String... scripts) {
         return html(title, SCRIPTED, chartStyle(), scripted(main, data, List.of(scripts)));
     }
@@ -40,12 +40,12 @@ public final class Page {
         return of(title, main, data, scripts.toArray(String[]::new));
     }
 
-    /** A page with charts that asks its own server how things stand. */
+    /** Returns a page with charts that polls its own server for the present state. */
     public static String following(String title, Markup main, String data, String... scripts) {
         return html(title, FOLLOWING, chartStyle(), scripted(main, data, List.of(scripts)));
     }
 
-    /** A list of names and values. Those without a value are left out. */
+    /** Returns a list of names and values. Those without a value are left out. */
     public static Markup facts(String heading, Map<String, String> facts) {
         List<Markup> items = facts.entrySet().stream()
                 .filter(fact -> !fact.getValue().isEmpty())

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /** The overview's chart of the age of stale reads, which {@code report.js} draws, and the scenarios that raise a bound. */
 record AgeChart(List<RunOverview> runs) {
-    /** Empty if no read was stale. The chart is that of the run with the stalest read of the strongest mode. */
+    /** Returns the chart of the run with the stalest read of the strongest mode, or nothing if no read was stale. */
     Markup markup() {
         List<String> modes = RunOverview.modes(runs);
         Optional<RunOverview> charted = modes.stream()
@@ -37,7 +37,10 @@ record AgeChart(List<RunOverview> runs) {
         return run.figures().getOrDefault(mode, ModeFigures.merge(List.of()));
     }
 
-    /** The usual bound is that of most runs, or the lowest of several such. */
+    /**
+     * Returns a remark for each run that raises the mode's staleness bound above the usual one. The usual bound is that
+     * of most runs, or the lowest of several such.
+     */
     private List<Markup> raisedBounds(String mode) {
         TreeMap<Duration, List<RunOverview>> byBound = new TreeMap<>();
         for (RunOverview run : runs) {

@@ -38,7 +38,10 @@ public record Change(Kind kind, String sentence) {
         }
     }
 
-    /** A later pass counts only if it had all the faults of a run that failed. */
+    /**
+     * Compares the runs before a change with those after it. A later pass counts only if it had all the faults of a run
+     * that failed.
+     */
     public static Change ofRuns(List<Digest> before, List<Digest> after) {
         List<RunVerdict> comparable = new ArrayList<>();
         Set<String> missing = new LinkedHashSet<>();
@@ -68,7 +71,10 @@ public record Change(Kind kind, String sentence) {
                 : new Change(change.kind, comparable.isEmpty() ? note : change.sentence + " " + note);
     }
 
-    /** A run that fails early has few faults, so those of rounds are compared with all earlier runs. */
+    /**
+     * Returns what a later run lacks of a failed one, such as faults or rounds. A run that fails early has few faults,
+     * so those of rounds are compared with all earlier runs.
+     */
     private static List<String> lackedBy(Digest later, Digest failed, List<Digest> before) {
         int rounds = failed.run().info().rounds();
         if (later.run().info().rounds() < rounds) {
@@ -114,7 +120,10 @@ public record Change(Kind kind, String sentence) {
                 counts + " " + rate.advice() + " " + passed + " passed.");
     }
 
-    /** To allow a violation, or to drop its mode or its promise, fixes nothing. */
+    /**
+     * Returns whether a run passes what the failed runs did not. To allow a violation, or to drop its mode or its
+     * promise, fixes nothing.
+     */
     private static boolean passes(RunVerdict run, List<RunVerdict> failures) {
         return run.conclusion() == Conclusion.EXPECTED
                 && failures.stream()

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Names the system under test and explains each of its read modes in a line. */
 record SystemSection(List<RunOverview> runs) {
-    /** In a run that declares no read modes, the standard names have their standard roles. */
+    /** The roles of the standard names of read modes, for a run that declares no modes. */
     private static final Map<String, String> STANDARD_ROLES =
             Map.of("consistent", "strongest", "default", "leader-local", "stale", "node-local");
 
@@ -82,7 +82,7 @@ record SystemSection(List<RunOverview> runs) {
         return ROLES.getOrDefault(role, checked(mode));
     }
 
-    /** For a verdict that belongs to a workload, such as that of locks. */
+    /** Returns the explanation of a verdict that belongs to a workload, such as that of locks. */
     private String checked(String mode) {
         return runs.stream()
                 .flatMap(run -> Stream.ofNullable(run.judgement().mode(mode)))

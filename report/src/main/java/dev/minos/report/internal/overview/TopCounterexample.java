@@ -47,7 +47,7 @@ public final class TopCounterexample {
         return best != null;
     }
 
-    /** Empty if no run has an anomaly. */
+    /** Returns the counterexample, or nothing if no run has an anomaly. */
     public Markup markup() {
         return markup;
     }

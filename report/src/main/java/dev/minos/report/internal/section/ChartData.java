@@ -75,7 +75,7 @@ public final class ChartData {
         violations = violations(run);
     }
 
-    /** In at most about {@code room} bytes, as they stand in the page. */
+    /** Returns the JSON of a run's charts, which takes at most about {@code room} bytes in the page. */
     public static String of(
             Run run,
             OperationGroups kinds,
@@ -108,12 +108,12 @@ public final class ChartData {
         }
     }
 
-    /** How many bytes the JSON takes in a page. */
+    /** Returns how many bytes the JSON takes in a page. */
     static int bytes(String json) {
         return Markup.script(json).html().getBytes(StandardCharsets.UTF_8).length;
     }
 
-    /** Of each violation the numbers of its operations in the history. */
+    /** Returns, for each violation, the numbers of its operations in the history. */
     private static List<List<Integer>> violations(Run run) {
         Map<Integer, Integer> numbers = new HashMap<>();
         List<Violation> violations = run.judgement().modes().stream()
@@ -165,7 +165,7 @@ public final class ChartData {
         return json;
     }
 
-    /** One value for each kind and slice. */
+    /** Returns one value for each kind and slice. */
     private List<List<@Nullable Number>> curves(ToDoubleBiFunction<Integer, Integer> value) {
         return IntStream.range(0, kinds.size())
                 .mapToObj(kind -> numbers(
@@ -184,7 +184,10 @@ public final class ChartData {
         return nanos == 0 ? -1 : millis(nanos);
     }
 
-    /** One row a stale read: seconds, ms, kind, versions missed; of each mode no more than are worth drawing. */
+    /**
+     * Returns a row for each stale read: seconds, milliseconds, kind and versions missed. A mode gets no more rows than
+     * are worth drawing.
+     */
     private List<List<@Nullable Object>> stale() {
         List<List<@Nullable Object>> rows = new ArrayList<>();
         for (ReadStaleness reads : staleness) {
@@ -291,7 +294,10 @@ public final class ChartData {
         return values.<@Nullable Number>mapToObj(ChartData::number).toList();
     }
 
-    /** Whole numbers without a fraction, and nothing as null: it is most of the page. */
+    /**
+     * Returns a number in its shortest form, since numbers are most of the page. A whole number has no fraction, and a
+     * missing value, which is negative, becomes null.
+     */
     static @Nullable Number number(double value) {
         if (value < 0) {
             return null;

@@ -29,7 +29,7 @@ public record Digest(
     /** The number of slices in the throughput curve. */
     private static final int SLICES = 60;
 
-    /** By how much the length of a fault that ends at an event may differ from run to run. */
+    /** The amount by which the length of a fault that ends at an event may differ from run to run. */
     private static final long JITTER_NANOS = 500_000_000;
 
     public static Digest of(Path runDirectory) throws IOException {

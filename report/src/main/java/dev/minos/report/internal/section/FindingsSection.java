@@ -18,7 +18,7 @@ record FindingsSection(RunVerdict judgement, List<String> warnings) {
         return Markup.of("{}{}{}", notes(), lostWrites(), unexplained());
     }
 
-    /** The end of the verdict's sentence, which the page omits for a pass and may cut off after an anomaly. */
+    /** Returns the end of the verdict's sentence, which the page omits for a pass and may cut off after an anomaly. */
     private List<Markup> notes() {
         Notes seen = judgement.notes();
         List<Markup> notes = new ArrayList<>();

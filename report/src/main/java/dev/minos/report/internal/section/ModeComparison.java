@@ -25,14 +25,14 @@ public final class ModeComparison {
         this.runs = List.copyOf(runs);
     }
 
-    /** Of all runs together. */
+    /** Returns a mode's figures for all runs together. */
     public ModeFigures figures(String mode) {
         return ModeFigures.merge(runs.stream()
                 .flatMap(run -> Stream.ofNullable(run.figures().get(mode)))
                 .toList());
     }
 
-    /** Empty if no mode has a verdict. */
+    /** Returns the table, or nothing if no mode has a verdict. */
     public Markup markup() {
         List<String> modes = RunOverview.modes(runs);
         if (modes.isEmpty()) {
@@ -56,7 +56,7 @@ public final class ModeComparison {
         return runs.stream().flatMap(run -> run.figures().values().stream()).anyMatch(one -> one.reads() > 0);
     }
 
-    /** Those that occurred in some run. */
+    /** Returns the scopes of availability that occurred in some run. */
     private List<Availability.Scope> scopes() {
         return Stream.of(Availability.Scope.values())
                 .filter(scope -> scope == Availability.Scope.OVERALL
@@ -89,7 +89,7 @@ public final class ModeComparison {
                 modes.stream().map(this::boundSource).toList());
     }
 
-    /** The most important finding, then the others, each with the number of its scenarios. */
+    /** Returns the most important finding, then the others, each with the number of its scenarios. */
     private Markup observed(String mode) {
         Map<ModeStatus, List<String>> scenarios = new TreeMap<>(IMPORTANCE);
         for (RunOverview run : runs) {
@@ -142,7 +142,10 @@ public final class ModeComparison {
         return Markup.of("<tr><th scope=\"row\">{}</th><td class=\"observed\">{}</td>{}</tr>", name, observed, cells);
     }
 
-    /** Scenarios may have different bounds. This is a violated one, or else that of the run with the stalest read. */
+    /**
+     * Returns the result whose staleness bound is shown, since scenarios may have different bounds: a violated one, or
+     * else that of the run with the stalest read.
+     */
     private Optional<Map.Entry<RunOverview, ModeResult>> bounded(String mode) {
         return runs.stream()
                 .flatMap(run -> Stream.ofNullable(run.judgement().mode(mode)).map(result -> Map.entry(run, result)))

@@ -70,7 +70,7 @@ public record ModeFigures(Tally all, Map<Scope, Share> availability, long reads,
         return availability.getOrDefault(scope, Share.NONE);
     }
 
-    /** By nearest rank; there must be an age. */
+    /** Returns a percentile of the ages, by nearest rank. There must be at least one age. */
     public long ageNanos(int percentile) {
         return ageNanos.get((int) ((ageNanos.size() * (long) percentile + 99) / 100) - 1);
     }

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Each kind of operation in each part of the run: how many, availability and latency, for the whole run and for each fault's window. */
 record NumbersSection(Traffic traffic, Availability availability, Markup warning) {
-    /** With more fault windows than this the table of the windows is folded. */
+    /** The most fault windows whose table starts open. A longer table is folded. */
     private static final int WINDOWS_OPEN = 4;
 
     Markup markup() {

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 /** One run on the page: what was found, why, what it cost, what was done to the cluster, and the charts. */
 public final class RunSection {
-    /** Of the room for a run its nodes' logs may take this part. */
+    /** The nodes' logs may take one of this many parts of a run's room. */
     private static final int LOGS_PART = 10;
 
     private final Run run;
@@ -97,7 +97,7 @@ public final class RunSection {
         return new TimelineSection(run, kinds, Witnesses.of(run), staleness).markup(roomBytes);
     }
 
-    /** For a page of this run only, whose top has the verdict and the comparison of read modes. */
+    /** Returns the section for a page of this run only, whose top has the verdict and the comparison of read modes. */
     public Markup alone(Markup timeline, Markup messages) {
         return Markup.of(
                 "<article class=\"run\" id=\"{}\"><h2>Scenario {}</h2>{}{}</article>\n",
@@ -107,7 +107,10 @@ public final class RunSection {
                 body(timeline, messages));
     }
 
-    /** A section that can be opened. It starts open if the run has a violation or a warning, or the testbed failed. */
+    /**
+     * Returns a section that can be opened. It starts open if the run has a violation or a warning, or the testbed
+     * failed.
+     */
     public Markup inSuite(Markup timeline, Markup messages) throws IOException {
         Conclusion outcome = run.judgement().conclusion();
         return Markup.of(
@@ -141,7 +144,7 @@ public final class RunSection {
                 !text.isEmpty(), Markup.of("<span class=\"description\">{}</span>", Formats.visible(text, 1000)));
     }
 
-    /** The parts that have content, after links to them. */
+    /** Returns the parts that have content, after links to them. */
     private Markup body(Markup timeline, Markup messages) {
         Markup findings = new FindingsSection(run.judgement(), warnings).markup();
         if (run.lacksFiles()) {
@@ -175,7 +178,10 @@ public final class RunSection {
         return Markup.of("<nav class=\"parts\" aria-label=\"Parts of {}\">{}</nav>{}", overview.name(), links, targets);
     }
 
-    /** The system's own figures come first, because limits such as that on messages per operation judge them. */
+    /**
+     * Returns the figures of the run. The system's own figures come first, because limits such as that on messages per
+     * operation judge them.
+     */
     private Markup figures() {
         Map<String, String> rows = new LinkedHashMap<>();
         addFigures(rows, run.judgement().conditions().figures(), "");

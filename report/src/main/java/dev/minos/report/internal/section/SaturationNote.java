@@ -35,7 +35,7 @@ public final class SaturationNote {
         return judgement.recorded().conditions().saturation();
     }
 
-    /** For latencies that are merged from these runs. */
+    /** Returns the warning for latencies that are merged from these runs. */
     static Markup of(List<RunOverview> runs) {
         if (runs.size() == 1) {
             return of(runs.get(0).judgement());

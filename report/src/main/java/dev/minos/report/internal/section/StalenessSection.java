@@ -26,7 +26,10 @@ public final class StalenessSection {
         this.modes = List.copyOf(modes);
     }
 
-    /** The staleness of each mode's reads; nothing where the history is of another model than keys and values. */
+    /**
+     * Returns the staleness of each mode's reads. The result is empty where the history is of another model than keys
+     * and values.
+     */
     static List<ReadStaleness> measure(Run run) {
         History history = run.history();
         // Another workload may call its operations read and write, too.
@@ -91,7 +94,7 @@ public final class StalenessSection {
         return bucket;
     }
 
-    /** A distribution as rows of bars, each with its number: readable without seeing the bars. */
+    /** Returns a distribution as rows of bars, each with its number: readable without seeing the bars. */
     private static Markup bars(int[] counts, List<String> names) {
         int most = Arrays.stream(counts).reduce(1, Math::max);
         List<Markup> rows = new ArrayList<>();

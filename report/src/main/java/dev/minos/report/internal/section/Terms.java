@@ -18,7 +18,7 @@ final class Terms {
             number("p99 latency", "99th percentile over all successful requests, without the final reads.");
     static final Markup AVAILABILITY = number(
             "availability", "Share of time in which a node served the mode, averaged over the nodes with clients.");
-    /** In the order of the scopes. */
+    /** The headings of the availabilities, in the order of the scopes. */
     static final List<Markup> AVAILABILITIES = List.of(
             AVAILABILITY,
             number(Scope.FAULTS.title, "Availability at all nodes while a fault was active."),
@@ -31,7 +31,7 @@ final class Terms {
 
     private Terms() {}
 
-    /** The heading of a column of numbers. */
+    /** Returns the heading of a column of numbers. */
     static Markup number(String name, String definition) {
         return Markup.of("<th scope=\"col\" class=\"n term\"><abbr title=\"{}\">{}</abbr></th>", definition, name);
     }

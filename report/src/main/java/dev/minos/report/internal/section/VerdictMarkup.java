@@ -35,7 +35,7 @@ public final class VerdictMarkup {
 
     private VerdictMarkup() {}
 
-    /** A list item for each mode of a run. */
+    /** Returns a list item for each mode of a run. */
     public static List<Markup> sentences(RunInfo info, RunVerdict run) {
         return info.inOrder(run).stream()
                 .map(mode -> Markup.of(
@@ -45,7 +45,7 @@ public final class VerdictMarkup {
                 .toList();
     }
 
-    /** The mark and label of a mode, in its colour. */
+    /** Returns the mark and label of a mode, in its colour. */
     public static Markup finding(ModeStatus status) {
         String template = switch (status.kind()) {
             case UNEXPECTED, NOT_SEEN -> "<b class=\"finding unmet\">✗ {}</b>";
@@ -74,13 +74,16 @@ public final class VerdictMarkup {
                 + details(mode);
     }
 
-    /** The names of a mode's anomalies, each once. */
+    /** Returns the names of a mode's anomalies, each once. */
     public static String anomalies(ModeResult mode) {
         return Formats.visible(
                 mode.anomalies().stream().map(Anomaly::name).distinct().collect(Collectors.joining(", ")), 200);
     }
 
-    /** The further facts that the checker reported, each after a space. The level and the warnings stand elsewhere. */
+    /**
+     * Returns the further facts that the checker reported, each after a space. The level and the warnings stand
+     * elsewhere.
+     */
     public static String details(ModeResult mode) {
         return mode.details().entrySet().stream()
                 .filter(detail -> !detail.getValue().isEmpty())
@@ -97,7 +100,7 @@ public final class VerdictMarkup {
                 .collect(Collectors.joining());
     }
 
-    /** The guarantee that the system claims for a read mode; empty if the run does not say. */
+    /** Returns the guarantee that the system claims for a read mode. The result is empty if the run does not say. */
     public static String guarantee(RunInfo info, String mode) {
         RunInfo.DeclaredMode declared = info.readMode(mode);
         if (declared == null) {
@@ -133,7 +136,7 @@ public final class VerdictMarkup {
         String found = status.text() + ". ";
         String level = mode.subject().level();
         if (level != null) {
-            // Its label names the level, unless writes were lost or reads were stale.
+            // The status' label names the level, unless writes were lost or reads were stale.
             return status.label().endsWith(level) ? found.strip() : found + "Not " + Formats.visible(level, 40) + ".";
         }
         if (!mode.subject().linearizability()) {

@@ -86,7 +86,10 @@ public final class RunsPage {
         return Markup.of("<select name=\"{}\">{}</select>", name, options);
     }
 
-    /** It searches the text of the cells themselves, so that a reader finds whatever a row shows. */
+    /**
+     * Returns whether a row shows all words of the filter. It searches the text of the cells themselves, so that a
+     * reader finds whatever a row shows.
+     */
     private boolean showsTheWords(RunsIndex.Entry entry) {
         String shown = cells(entry).html().replaceAll("<[^>]*>", " ").toLowerCase(Locale.ROOT);
         return Stream.of(filter.words().toLowerCase(Locale.ROOT).split("\\s+"))
@@ -133,7 +136,7 @@ public final class RunsPage {
                 anomalies.isEmpty() || status.isTolerated() ? "" : " (" + anomalies + ")");
     }
 
-    /** Each segment of a path of a run as it stands in an address. */
+    /** Returns the path of a run with each segment encoded for an address. */
     public static String address(String path) {
         List<String> segments = new ArrayList<>();
         for (String segment : path.split("/")) {
@@ -142,7 +145,7 @@ public final class RunsPage {
         return String.join("/", segments);
     }
 
-    /** The course of one scenario, oldest run first; with several scenarios a curve would mean nothing. */
+    /** Returns the trends of one scenario, oldest run first. With several scenarios a curve would mean nothing. */
     private Markup trends(List<RunsIndex.Entry> found) {
         List<RunsIndex.Entry> known = new ArrayList<>(
                 found.stream().filter(e -> e.answersPerSecond() >= 0).limit(100).toList());
