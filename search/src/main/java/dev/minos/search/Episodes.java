@@ -62,7 +62,7 @@ final class Episodes {
     private ValueLimits limits = ValueLimits.NONE;
 
     /**
-     * Whether an episode with a power failure has failed. Later episodes then sync the disks first, so that a file
+     * True if an episode with a power failure has failed. Later episodes then sync the disks first, so that a file
      * which the first start leaves unsynced does not fail them all.
      */
     private boolean hasFailedAtPowerLoss;

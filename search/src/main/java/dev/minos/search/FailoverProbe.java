@@ -54,7 +54,7 @@ final class FailoverProbe implements Strategy.First {
     private final Scope scope;
 
     /**
-     * Whether writes went on while the leader, or each node, was away. A measurement must then wait for a new leader.
+     * True if writes went on while the leader, or each node, was away. A measurement must then wait for a new leader.
      */
     private boolean leaderLingers;
 

@@ -29,7 +29,7 @@ final class Job extends ForwardingSystems {
     /** A store is suspected after so many failover times, beyond the usual time of the final checks and of a start. */
     private static final int FAILOVERS_OF_A_SUSPICION = 3;
 
-    /** Its place among the jobs that may run, from 0. */
+    /** The job's place among the jobs that may run, from 0. */
     final int index;
 
     final ClusterUse use = new ClusterUse();
@@ -93,8 +93,8 @@ final class Job extends ForwardingSystems {
     }
 
     /**
-     * The faults end with the search, or once the store has stopped serving. A store may refuse all work after an I/O
-     * error, though, so the plan then goes on to its restart.
+     * Returns whether the episode's faults must end now. The faults end with the search, or once the store has stopped
+     * serving. A store may refuse all work after an I/O error, though, so the plan then goes on to its restart.
      */
     boolean mustHeal(PlannedEpisode planned, Duration time, boolean isLate) {
         boolean mayBeCut = !planned.isRepeat() || planned.fitted().rounds() > 1;

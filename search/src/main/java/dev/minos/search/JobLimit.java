@@ -3,8 +3,8 @@ package dev.minos.search;
 import dev.minos.scenario.internal.execute.reuse.MachineUse;
 
 /**
- * Decides how many jobs may run, from the processor time and the memory that a job was measured to use. A job
- * is added only while there is room to spare, because it then stays. Safe for use by many threads.
+ * Decides how many jobs may run, from the processor time and the memory that a job was measured to use. A job is added
+ * only while there is room to spare, because it then stays. The class is thread-safe.
  */
 final class JobLimit {
     private static final double ROOMY_UTILIZATION = 0.75;
@@ -69,7 +69,7 @@ final class JobLimit {
                 && machine.freeBytes() > MEMORY_MARGIN * bytesOfAJob;
     }
 
-    /** No job is added any more, and those that were added end. Returns false if none could be added before. */
+    /** Stops adding jobs, and ends those that were added. Returns false if none could be added before. */
     synchronized boolean giveUp() {
         boolean hadMore = most > least;
         most = least;

@@ -340,7 +340,7 @@ public final class Scope {
         }
     }
 
-    /** Some obstacles show only in a running cluster. */
+    /** Leaves a fault out of the search from now on. Some obstacles show only in a running cluster. */
     synchronized void exclude(FaultTemplate template, String reason) {
         consider(template.verb(), reason);
         repertoire = repertoire.withFaults(repertoire.faults().stream()
@@ -349,8 +349,8 @@ public final class Scope {
     }
 
     /**
-     * Whether a scenario keeps to the nodes, faults and guarantees of this search. That of an earlier search may demand
-     * what the user has since said that the store does not promise.
+     * Returns whether a scenario keeps to the nodes, faults and guarantees of this search. The scenario of an earlier
+     * search may demand what the user has since said that the store does not promise.
      */
     boolean admits(Scenario scenario) {
         List<String> verbs = faultNames();
@@ -401,7 +401,10 @@ public final class Scope {
         return operation.target() == Target.Role.ONE && !system.undoes(operation);
     }
 
-    /** Replicas repair most damage, so a sweep has a single node if the store serves with one. */
+    /**
+     * Returns the sweep of this search. Replicas repair most damage, so a sweep has a single node if the store serves
+     * with one.
+     */
     Sweep sweep(Generator generator, Sweep.Part part, Sweep.Log log) {
         List<ClusterSettings> clusters = new ArrayList<>();
         if (system.sizes().contains(1) && !system.capabilities().contains(Capability.SHARDED)) {
@@ -441,7 +444,7 @@ public final class Scope {
         return faults;
     }
 
-    /** Each reason, after the names of what it rules out. */
+    /** Returns each reason, after the names of what it rules out. */
     private List<Obstacle> omissions() {
         List<Obstacle> lines =
                 new ArrayList<>(hasOnlyWeakReads ? List.of(new Obstacle(NOT_LINEARIZABLE, true)) : List.of());
@@ -466,7 +469,7 @@ public final class Scope {
         return lines;
     }
 
-    /** What is left out because of the store's promises or the machine's equipment, each with the reason. */
+    /** Returns what is left out because of the store's promises or the machine's equipment, each with the reason. */
     public synchronized List<String> notableOmissions() {
         return omissions().stream()
                 .filter(Obstacle::isNotable)

@@ -207,7 +207,10 @@ public final class Search {
         rethrow(failure.get());
     }
 
-    /** A broken store gets many seconds to recover, in which its place should not be idle. */
+    /**
+     * Marks a job as replaced if it only waits for its store. A broken store gets many seconds to recover, in which its
+     * place should not be idle.
+     */
     private void replaceIfWaiting(Job job, MachineUse machine) {
         StoreProfile profile = episodes.profile();
         job.takeSuspicion(profile).ifPresent(text -> listener.line("suspect  " + text));
@@ -361,7 +364,10 @@ public final class Search {
         }
     }
 
-    /** Random settings may not suit a store, so only a failure with its own settings, or several, end the search. */
+    /**
+     * Handles an episode that could not run. Random settings may not suit a store, so only a failure with its own
+     * settings, or several, end the search.
+     */
     private synchronized void couldNotRun(Job job, long number, PlannedEpisode next, Path run, Exception cause)
             throws IOException {
         if (interrupted || recorder.isSatisfied()) {

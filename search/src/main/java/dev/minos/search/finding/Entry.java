@@ -144,7 +144,7 @@ public record Entry(
             return time == null || plan.isEmpty() ? 1 : Math.min(1, (double) time.faults() / plan.size());
         }
 
-        /** The workloads that have a verdict. */
+        /** Returns the workloads that have a verdict. */
         public List<String> tested() {
             boolean hasVerdict = !finding.isEmpty() || conclusion.equals(Conclusion.EXPECTED.text());
             return hasVerdict
@@ -259,7 +259,10 @@ public record Entry(
             return identifyingFaults().isEmpty() ? "" : FaultKinds.callOf(reproduction.plan());
         }
 
-        /** For grouping. It is wider than the finding's entry, since a new finding has already failed the search. */
+        /**
+         * Returns the identity by which failures are grouped. It is wider than the finding's entry, since a new finding
+         * has already failed the search.
+         */
         Identity identity() {
             return new Identity(symptoms, faults, null, true, call());
         }
@@ -268,7 +271,10 @@ public record Entry(
             return new Identity.Failure(key, details.releasedKeys(), details.struck(), faults, minimal, call());
         }
 
-        /** Only a run that failed again shows that the other kinds of fault are not needed. */
+        /**
+         * Returns the finding with the result of its replays. Only a run that failed again shows that the other kinds
+         * of fault are not needed.
+         */
         Finding replayed(Reproduction other, boolean isReproduced, boolean isMinimal) {
             List<String> kinds = FaultKinds.ofPlan(other.withoutFaults() ? List.of() : other.plan());
             boolean isShown = (isReproduced || other.withoutFaults()) && faults.containsAll(kinds);
@@ -364,7 +370,10 @@ public record Entry(
                     : nearest.stream().map(FaultText::words).toList();
         }
 
-        /** What the reader must know about {@link #shown}; empty if they are simply the plan. */
+        /**
+         * Returns what the reader must know about the faults of {@link #shown}. The result is empty if they are simply
+         * the plan.
+         */
         public String remark() {
             if (plan.isEmpty()) {
                 return withoutFaults || failed > 0

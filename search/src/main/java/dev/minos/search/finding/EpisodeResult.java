@@ -82,7 +82,7 @@ public record EpisodeResult(
                 .toList();
     }
 
-    /** Each of these must be known for the workload to be. */
+    /** Returns the independent failures. The workload's result counts as known only if each of them is known. */
     List<FailureKind> failures() {
         return Symptoms.independent(symptoms);
     }
@@ -100,7 +100,7 @@ public record EpisodeResult(
     }
 
     /**
-     * Its line in the journal.
+     * Returns the episode's line in the journal.
      *
      * @param gap why it tested too little for its kind; null if it tested enough
      * @param found what each of its failures counts for
@@ -184,7 +184,7 @@ public record EpisodeResult(
         }
     }
 
-    /** The line of an episode that could not run. */
+    /** Returns the line of an episode that could not run. */
     public static Entry.Episode unstarted(PlannedEpisode episode, StoreProfile profile, String reason) {
         long number = episode.number();
         String name = episode.drawn().workload();

@@ -116,7 +116,10 @@ public final class FindingText {
         return lines;
     }
 
-    /** The runs of an episode's other workloads have its name, followed by a number. */
+    /**
+     * Returns the name of a finding's episode. The runs of an episode's other workloads have its name, followed by a
+     * number.
+     */
     private static String episodeOf(FindingGroup group) {
         return group.finding().run().replaceFirst("^(episode-\\d+-\\w+)-\\d+$", "$1");
     }
@@ -146,7 +149,7 @@ public final class FindingText {
         }
     }
 
-    /** The search is one test case, and each finding is another. */
+    /** Returns the search as JUnit XML. The search is one test case, and each finding is another. */
     public static String junit(SearchRecord search) {
         List<JUnitXml.Check> checks = new ArrayList<>();
         checks.add(new JUnitXml.Check("as expected", search.conclusion(), search.sentence(), search.remarks()));

@@ -250,7 +250,7 @@ public final class Findings {
                 .shownBy(evidence, "");
     }
 
-    /** Failpoints do nothing until a fault uses them. */
+    /** Returns the node options that a scenario has changed. Failpoints do nothing until a fault uses them. */
     static List<String> settings(Scenario scenario) {
         return scenario.nodeOptions().entrySet().stream()
                 .filter(option -> !option.getKey().equals("failpoints"))
@@ -258,7 +258,10 @@ public final class Findings {
                 .toList();
     }
 
-    /** Each finding of a run is shrunk by itself, and so has its own file. */
+    /**
+     * Returns an unused path for a finding's scenario. Each finding of a run is shrunk by itself, and so has its own
+     * file.
+     */
     private static Path unusedScenario(Path run) {
         Path file = run.resolve(Reproduction.FILE);
         for (int number = 2; Files.exists(file); number++) {
@@ -279,7 +282,10 @@ public final class Findings {
         keptBytes += bytes(run.toFile());
     }
 
-    /** Files that cannot be read, such as those of a container, count as empty. */
+    /**
+     * Returns the size of a file or a directory. Files that cannot be read, such as those of a container, count as
+     * empty.
+     */
     private static long bytes(File file) {
         File[] children = Files.isSymbolicLink(file.toPath()) ? new File[0] : file.listFiles();
         return children == null

@@ -61,7 +61,10 @@ record Identity(
                 && failure.struck.stream().allMatch(this::allows);
     }
 
-    /** A key that was accepted before its secrets were masked still has them. */
+    /**
+     * Returns a copy that also has the masked form of each symptom. A key that was accepted before its secrets were
+     * masked still has them.
+     */
     Identity masked(Secrets secrets) {
         List<String> both = Stream.concat(symptoms.stream(), symptoms.stream().map(secrets::masked))
                 .distinct()

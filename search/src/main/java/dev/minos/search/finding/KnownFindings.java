@@ -157,7 +157,10 @@ public record KnownFindings(List<Known> entries) {
         return "\n" + name + ":\n" + String.join("\n", lines).indent(2);
     }
 
-    /** No replay could tell another bug from one that always shows, without faults and with the store's own settings. */
+    /**
+     * Returns whether a finding always shows. No replay could tell another bug from one that always shows, without
+     * faults and with the store's own settings.
+     */
     private static boolean alwaysFails(Entry.Finding finding) {
         Entry.Reproduction replayed = finding.reproduction();
         return replayed.plan().isEmpty()
@@ -185,7 +188,10 @@ public record KnownFindings(List<Known> entries) {
                 .toList());
     }
 
-    /** A secret is three asterisks in a log that was masked while it was written, and one for each character in others. */
+    /**
+     * Returns the forms in which a masked log may appear. A secret is three asterisks in a log that was masked while it
+     * was written, and one for each character in others.
+     */
     private static List<String> forms(String log) {
         return List.of(log, log.replaceAll("\\*{4,}", "***"));
     }
@@ -208,7 +214,7 @@ public record KnownFindings(List<Known> entries) {
         return files;
     }
 
-    /** Returns the most specific entry that covers a failure. None covers crashes that were not read. */
+    /** Returns the most specific entry that covers a failure. No entry covers crashes that were not read. */
     Optional<Known> covering(Identity.Failure failure) {
         return entries.stream()
                 .filter(known ->

@@ -32,12 +32,12 @@ public record LocatedFinding(Entry.Finding finding, Path directory) {
         return directory.resolve(finding.reproduction().scenario());
     }
 
-    /** Whether the search still has this file. A name from a journal need not be a valid path here. */
+    /** Returns whether the search still has this file. A name from a journal need not be a valid path here. */
     boolean has(String file) {
         return new File(directory.toFile(), file).exists();
     }
 
-    /** The command that runs its scenario from where the files are now, as after a download. */
+    /** Returns the command that runs the finding's scenario from where the files are now, as after a download. */
     String command() {
         String recorded = finding.reproduction().command();
         try {

@@ -41,11 +41,12 @@ public final class SearchDirectory implements AutoCloseable {
     private final Journal journal;
     private final FileChannel lock;
 
-    /** {@code out/search-SYSTEM}, to which {@code out/latest} points from now on. */
+    /** Opens {@code out/search-SYSTEM}, to which {@code out/latest} points from now on. */
     public SearchDirectory(Path out, Entry.Start start, Secrets secrets) throws IOException {
         masked = new MaskedFiles(secrets);
         path = out.resolve(PREFIX + start.system().replaceAll("[^\\w.-]", "_"));
-        // Its result may be absolute, and a replay command must also work where the directory is copied to.
+        // The result of createDirectories is not used: it may be absolute, and a replay command must also work where
+        // the directory is copied to.
         Files.createDirectories(path);
         tag = Integer.toHexString(ThreadLocalRandom.current().nextInt(0x100000, 0x1000000));
         earlier = SearchRecord.read(List.of(path));
@@ -65,7 +66,7 @@ public final class SearchDirectory implements AutoCloseable {
         Files.move(link, out.resolve("latest"), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** The directory itself if it is that of a search, or else the searches in it. */
+    /** Returns the directory itself if it is that of a search, or else the searches in it. */
     public static List<Path> searchesIn(Path directory) throws IOException {
         if (Journal.isSearch(directory)) {
             return List.of(directory);
@@ -80,7 +81,10 @@ public final class SearchDirectory implements AutoCloseable {
         }
     }
 
-    /** That of a search that was killed, which holds its lock no longer. Returns the tags of those that run. */
+    /**
+     * Removes the work directory of each search that was killed, and so holds its lock no longer. Returns the tags of
+     * the searches that run.
+     */
     private List<String> removeAbandonedWork() throws IOException {
         List<String> running = new ArrayList<>();
         try (DirectoryStream<Path> children = Files.newDirectoryStream(path, WORK + "*")) {
@@ -90,7 +94,7 @@ public final class SearchDirectory implements AutoCloseable {
                         Trees.remove(child);
                     }
                 } catch (NoSuchFileException | OverlappingFileLockException inUse) {
-                    // Its search is starting, or runs in this process.
+                    // The directory's search is starting, or runs in this process.
                 }
                 if (Files.exists(child.resolve(LOCK))) {
                     running.add(child.getFileName().toString().substring(WORK.length()));
@@ -100,7 +104,7 @@ public final class SearchDirectory implements AutoCloseable {
         return running;
     }
 
-    /** Whether some invocation holds the lock of its work directory. */
+    /** Returns whether some invocation holds the lock of its work directory. */
     static boolean isRunning(Path search) throws IOException {
         try (DirectoryStream<Path> children = Files.newDirectoryStream(search, WORK + "*")) {
             for (Path child : children) {
@@ -111,7 +115,7 @@ public final class SearchDirectory implements AutoCloseable {
                 } catch (OverlappingFileLockException inThisProcess) {
                     return true;
                 } catch (NoSuchFileException unlocked) {
-                    // Its search has ended, or was copied without the empty file.
+                    // The directory's search has ended, or was copied without the empty file.
                 }
             }
         }
@@ -122,7 +126,7 @@ public final class SearchDirectory implements AutoCloseable {
         return path;
     }
 
-    /** For clusters and running episodes; it is deleted at the end. */
+    /** Returns the directory for clusters and running episodes, which is deleted at the end. */
     public Path work() {
         return path.resolve(WORK + tag);
     }
@@ -131,17 +135,17 @@ public final class SearchDirectory implements AutoCloseable {
         return masked;
     }
 
-    /** Where an episode is kept. */
+    /** Returns where an episode is kept. */
     public Path kept(long episode) {
         return path.resolve("episode-" + episode + "-" + tag);
     }
 
-    /** What earlier invocations recorded. */
+    /** Returns what earlier invocations recorded. */
     public SearchRecord earlier() {
         return earlier;
     }
 
-    /** What this one has recorded. Only its coverage includes the earlier ones. */
+    /** Returns what this invocation has recorded. Only its coverage includes the earlier ones. */
     public SearchRecord own() {
         return own;
     }

@@ -119,7 +119,10 @@ public record SearchPage(SearchRecord search, Path home) {
                 nextSteps(group));
     }
 
-    /** The journal has the faults even if the scenario's file is gone. */
+    /**
+     * Returns a finding's faults and the command that runs its scenario. The journal has the faults even if the
+     * scenario's file is gone.
+     */
     private Markup scenario(LocatedFinding located) {
         Entry.Reproduction reproduction = located.finding().reproduction();
         List<Markup> faults = List.of(
@@ -160,13 +163,13 @@ public record SearchPage(SearchRecord search, Path home) {
         return Markup.of("<p><a href=\"{}\">Another episode</a> needs {}.</p>", report, needs);
     }
 
-    /** The page has no script, so a click selects the whole command for copying. */
+    /** Returns the markup of a command. The page has no script, so a click selects the whole command for copying. */
     private static Markup command(String line) {
         String style = "white-space: pre-wrap; overflow-wrap: anywhere; -webkit-user-select: all; user-select: all";
         return Markup.of("<pre class=\"picture\" style=\"{}\">{}</pre>", style, Formats.visible(line, 4000));
     }
 
-    /** The finding's sentence without the anomaly, which the evidence below it describes. */
+    /** Returns the finding's sentence without the anomaly, which the evidence below it describes. */
     private static String introduction(Entry.Finding finding) {
         return finding.counterexample().stream()
                 .map(line -> ViolationText.quoted(line, finding.sentence()))
@@ -176,14 +179,17 @@ public record SearchPage(SearchRecord search, Path home) {
                         (rest, quote) -> rest.replaceFirst(": ([Tt]he )?" + Pattern.quote(quote), ""));
     }
 
-    /** The evidence has the trace already if it is in the episode's verdict. */
+    /**
+     * Returns the evidence after the stack trace. The trace is left out if the evidence has it already, as it does if
+     * the trace is in the episode's verdict.
+     */
     private static List<Markup> withTrace(List<String> trace, Markup evidence) {
         Markup whole = Markup.of(">{}</pre>", String.join("\n", trace));
         boolean isShown = evidence.html().contains(whole.html());
         return List.of(Markup.when(!isShown, block(trace)), evidence);
     }
 
-    /** The episode's own drawing, or the journal's text if there is none. */
+    /** Returns the episode's own drawing, or the journal's text if there is none. */
     private Markup evidence(LocatedFinding located) {
         Entry.Finding finding = located.finding();
         Markup text = block(Stream.concat(finding.counterexample().stream(), finding.details().story().stream())
@@ -206,7 +212,10 @@ public record SearchPage(SearchRecord search, Path home) {
         return Markup.when(!text.isBlank(), Markup.of("<pre class=\"picture\" tabindex=\"0\">{}</pre>", text));
     }
 
-    /** Relative and encoded, so that no name in a journal can make it another kind of address. */
+    /**
+     * Returns a link to a file. It is relative and encoded, so that no name in a journal can make it another kind of
+     * address.
+     */
     private String link(Path directory, String file) {
         String base = home.relativize(directory.toAbsolutePath().normalize()).toString();
         return Arrays.stream((base.replace(File.separatorChar, '/') + "/" + file).split("/"))

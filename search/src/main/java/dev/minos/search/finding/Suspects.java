@@ -65,7 +65,7 @@ public final class Suspects {
         }
     }
 
-    /** For the end of the search. */
+    /** Returns the lines to print at the end of the search. */
     public List<String> lines() {
         List<String> all = new ArrayList<>(lines);
         counts.forEach((kind, count) -> {

@@ -21,7 +21,7 @@ final class Symptoms {
 
     private Symptoms() {}
 
-    /** The symptoms that count. An episode with another cause than a failure of its nodes always keeps one. */
+    /** Returns the symptoms that count. An episode with another cause than a failure of its nodes always keeps one. */
     static List<FailureKind> without(Set<Category> excused, Cause cause, List<FailureKind> symptoms) {
         List<FailureKind> kept = symptoms.stream()
                 .filter(kind -> !excused.contains(kind.category()))

@@ -30,7 +30,10 @@ public record Triage(List<FindingGroup> groups, KnownFindings known, List<String
         return entryOf(kind).isEmpty() && groupOf(kind).isEmpty();
     }
 
-    /** Empty if the failure is the first of its finding or entry. */
+    /**
+     * Returns the group that a failure belongs to. The result is empty if the failure is the first of its finding or
+     * entry.
+     */
     Optional<FindingGroup> groupOf(FailureKind kind) {
         String name = entryOf(kind).map(KnownFindings.Known::name).orElse("");
         List<FindingGroup> candidates = groups.stream()
@@ -45,7 +48,10 @@ public record Triage(List<FindingGroup> groups, KnownFindings known, List<String
                 .or(() -> beyondLimits(kind, candidates));
     }
 
-    /** The limits apply only once a new finding has failed the search, so they hide nothing from a green one. */
+    /**
+     * Returns the group that takes a new failure if there is no room for another finding. The limits apply only once a
+     * new finding has failed the search, so they hide nothing from a green one.
+     */
     private Optional<FindingGroup> beyondLimits(FailureKind kind, List<FindingGroup> fresh) {
         List<FindingGroup> alike = fresh.stream()
                 .filter(group -> group.finding().key().equals(kind.key()))

@@ -25,7 +25,7 @@ public final class Choices {
         names.forEach(name -> counts.merge(name, times, Long::sum));
     }
 
-    /** The options that pass the test, or all if none does. */
+    /** Returns the options that pass the test, or all if none does. */
     public static <T> List<T> preferring(List<T> options, Predicate<T> test) {
         return options.stream().anyMatch(test) ? options.stream().filter(test).toList() : options;
     }
@@ -34,14 +34,14 @@ public final class Choices {
         random = new SplittableRandom(seed);
     }
 
-    /** The names of the choices since the last call. */
+    /** Returns the names of the choices since the last call. */
     List<String> takeRecent() {
         List<String> names = List.copyOf(recent);
         recent.clear();
         return names;
     }
 
-    /** Over time, each option is chosen in proportion to its weight. */
+    /** Chooses an option. Over time, each option is chosen in proportion to its weight. */
     public <T> T leastTried(
             String subject, Collection<T> options, Function<T, String> name, ToDoubleFunction<T> weight) {
         T best = options.iterator().next();
@@ -101,7 +101,7 @@ public final class Choices {
         return random.nextDouble() < probability;
     }
 
-    /** Log-uniform, so that each order of magnitude is as likely as the others. */
+    /** Returns a log-uniform random number, so that each order of magnitude is as likely as the others. */
     public long between(double least, double most) {
         return Math.round(least * Math.pow(Math.max(1, most / least), random.nextDouble()));
     }

@@ -66,8 +66,9 @@ record Composer(DrawContext context) {
     }
 
     /**
-     * Clients that all wait for a deposed leader leave its successor without work. Clients that give up much sooner than a
-     * heavy store elects leave it a backlog of abandoned requests.
+     * Returns the clients' timeout for an episode with elections. Clients that all wait for a deposed leader leave its
+     * successor without work. Clients that give up much sooner than a heavy store elects leave it a backlog of
+     * abandoned requests.
      */
     private Duration underElections(Duration drawn) {
         StoreProfile profile = context.profile();

@@ -46,7 +46,7 @@ public record DataChoices(DrawContext context, Strategy.Draft draft, Pairs.Kind 
         return drawn;
     }
 
-    /** The largest value in bytes, if the store takes it; 0 for values without padding. */
+    /** Returns the largest value in bytes, if the store takes it, or 0 for values without padding. */
     int valueBytes(Workload clients) {
         TrafficProfile traffic = draft.traffic();
         // Values beyond a page would spoil the timing of elections, or the rate of writes.
@@ -88,9 +88,9 @@ public record DataChoices(DrawContext context, Strategy.Draft draft, Pairs.Kind 
     }
 
     /**
-     * A store may resend what a node has missed with every heartbeat. If the search has made those more frequent,
-     * padded values arrive faster than a deposed leader can reject them, and it never catches up. A follower that only
-     * lags by many writes has nothing to reject.
+     * Returns whether padded values could keep a node from catching up. A store may resend what a node has missed with
+     * every heartbeat. If the search has made those more frequent, padded values arrive faster than a deposed leader
+     * can reject them, and it never catches up. A follower that only lags by many writes has nothing to reject.
      */
     private boolean wouldResendTooOften() {
         boolean isLag = draft.traffic() == TrafficProfile.FILLING && draft.waitsForManyWrites();
@@ -100,7 +100,10 @@ public record DataChoices(DrawContext context, Strategy.Draft draft, Pairs.Kind 
                         .anyMatch(step -> FaultKind.of(step.fault()).impact().isOnLinks());
     }
 
-    /** Any fault at a part of such a cluster may depose its leader, though for a shorter time than a fault of links. */
+    /**
+     * Returns whether the faults may leave a node behind. With shortened timeouts, any fault at a part of the cluster
+     * may depose its leader, though for a shorter time than a fault of links.
+     */
     private boolean mayLeaveANodeBehind() {
         return context.cluster().hasShortenedTimeouts()
                 && context.size() > 1
@@ -113,7 +116,10 @@ public record DataChoices(DrawContext context, Strategy.Draft draft, Pairs.Kind 
                 .anyMatch(step -> FaultKind.of(step.fault()).impact().restartsNodes());
     }
 
-    /** Lasting traffic mostly has the optional features, since retired and padded keys fill pages that stay untouched. */
+    /**
+     * Draws whether the workload uses an optional feature. Lasting traffic mostly has the optional features, since
+     * retired and padded keys fill pages that stay untouched.
+     */
     private boolean uses(String feature, double odds) {
         boolean lasts = draft.traffic() == TrafficProfile.LASTING;
         boolean hasErrors = draft.steps().stream()

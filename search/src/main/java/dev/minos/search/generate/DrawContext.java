@@ -43,19 +43,19 @@ public record DrawContext(
         return profile.failover();
     }
 
-    /** The scale is the failover time up to a limit, for times that need not outlast a failover. */
+    /** Returns the failover time up to a limit, for times that need not outlast a failover. */
     public long scale() {
         return Math.min(failover(), Generator.LONGEST_SCALE_MILLIS);
     }
 
-    /** The search may use these faults, and the cluster supports them. */
+    /** Returns the faults that the search may use and the cluster supports. */
     public List<FaultTemplate> faults() {
         return repertoire.faults().stream().filter(cluster::supports).toList();
     }
 
     /**
-     * These faults may strike at any time. Only at a held file operation does a torn write leave sectors atomic. A read
-     * error needs a reason to read, and a failed fsync needs replicas or a loss of the page cache.
+     * Returns the faults that may strike at any time. Only at a held file operation does a torn write leave sectors
+     * atomic. A read error needs a reason to read, and a failed fsync needs replicas or a loss of the page cache.
      */
     public List<FaultTemplate> anytimeFaults() {
         return faults(fault -> fault.kind() != FaultKind.TORN_WRITE
@@ -75,7 +75,10 @@ public record DrawContext(
         return faults().stream().filter(fault -> fault.kind() == kind).toList();
     }
 
-    /** Roles in place of names, the leader first, so that a plan does the same if another node leads. */
+    /**
+     * Returns the nodes as roles in place of names, the leader first, so that a plan does the same if another node
+     * leads.
+     */
     public List<String> nodes() {
         return IntStream.range(0, cluster.nodes())
                 .mapToObj(i -> !repertoire.reportsLeader() || cluster.nodes() == 1
@@ -84,7 +87,7 @@ public record DrawContext(
                 .toList();
     }
 
-    /** A single node stands in for the others. */
+    /** Returns the other nodes. A single node stands in for them. */
     public List<String> others(String node) {
         return Choices.preferring(nodes(), name -> !name.equals(node));
     }
@@ -107,36 +110,42 @@ public record DrawContext(
         return repertoire.failsOver() && repertoire.reportsLeader() && repertoire.isReplicated();
     }
 
-    /** A node should take writes this long after its start. */
+    /** Returns the time after its start at which a node should take writes. */
     public long serving() {
         return profile.restart() + (repertoire.reportsLeader() && repertoire.isReplicated() ? profile.election() : 0);
     }
 
-    /** A store that has a majority should serve within this time, also after a split vote and with clients that back off. */
+    /**
+     * Returns the time within which a store that has a majority should serve, also after a split vote and with clients
+     * that back off.
+     */
     public long patience() {
         return 2_000 + 4 * failover() + profile.restart();
     }
 
-    /** A store that has a majority and does not serve for this long has stalled. */
+    /** Returns the time without service after which a store that has a majority has stalled. */
     public long recovery() {
         return Math.max(Timing.RECOVER_WITHIN.toMillis(), 5 * failover());
     }
 
-    /** A step begins after a pause, once the store has taken writes again for so long. */
+    /** Returns the start of a step that begins after a pause, once the store has taken writes again for so long. */
     public When afterWrites(long pause, long millis) {
         return repertoire.events().contains(Trigger.Event.WRITE)
                 ? When.then(pause).on(Trigger.Event.WRITE, millis, 3_000 + 2 * serving() + 2 * failover())
                 : When.then(pause + serving() + millis);
     }
 
-    /** Those of a kill, a power failure and a stop that the search may use on one node, and the store survives on all. */
+    /**
+     * Returns those of a kill, a power failure and a stop that the search may use on one node, and the store survives
+     * on all.
+     */
     public List<FaultTemplate> crashes() {
         boolean survives = repertoire.promises().survives().contains(Promises.Hazard.CRASH);
         return anytimeFaults(
                 one -> survives && one.shape() == Shape.NODE && one.effect().restarts() && !one.losesData());
     }
 
-    /** These are the crashes that give a store no time to repair its files. */
+    /** Returns the crashes that give a store no time to repair its files. */
     public List<FaultTemplate> suddenCrashes() {
         return crashes().stream()
                 .filter(fault -> fault.kind() != FaultKind.STOP)
@@ -151,13 +160,16 @@ public record DrawContext(
         return atLeader ? nodes().get(0) : other(nodes().get(0));
     }
 
-    /** A Maelstrom store reports no leader, but its messages show one. */
+    /**
+     * Returns whether faults aim at the busiest node in place of the leader. A Maelstrom store reports no leader, but
+     * its messages show one.
+     */
     public boolean aimsAtBusiest() {
         return repertoire.carriesMessages()
                 && sample(repertoire.mainWorkload()).workload().kind().takesFreshKeys();
     }
 
-    /** The cluster supports these workloads. All but registers need a single group. */
+    /** Returns the workloads that the cluster supports. All but registers need a single group. */
     public List<String> workloads() {
         return Choices.preferring(
                 List.copyOf(repertoire.workloads().keySet()),
@@ -214,7 +226,10 @@ public record DrawContext(
         return Math.max(latest, groupEnd);
     }
 
-    /** More faults may follow until the final check is paid for, unless they could repair harm that only it shows. */
+    /**
+     * Returns whether more faults may follow these steps. They may until the final check is paid for, unless they could
+     * repair harm that only it shows.
+     */
     public boolean hasRoomAfter(List<Plan.Step> steps) {
         return cost(steps) < profile.faultTime()
                 && steps.stream()
@@ -222,7 +237,7 @@ public record DrawContext(
                         .noneMatch(kind -> kind.risk().isLatent() || FaultFamily.takesAMember(kind));
     }
 
-    /** Clients of the workload, for which no choice is counted. */
+    /** Returns clients of the workload, for which no choice is counted. */
     Scenario sample(String workload) {
         return source(workload).draw(cluster.nodes(), failover(), new Choices());
     }

@@ -110,7 +110,7 @@ public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect eff
         return form.weight();
     }
 
-    /** One instance, to ask whether a system or a machine supports the fault. */
+    /** Returns one instance, to ask whether a system or a machine supports the fault. */
     public Fault sample(String node, String other) {
         return at(node, other, 1000, new Choices());
     }

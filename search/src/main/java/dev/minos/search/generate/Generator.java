@@ -14,14 +14,17 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 
 /**
- * Draws clusters and episodes for one system. The same seed and the same calls give the same draws. Belongs to one
- * thread.
+ * Draws clusters and episodes for one system. The same seed and the same calls give the same draws. An instance belongs
+ * to one thread.
  */
 public final class Generator {
     /** This time is assumed until one has been measured. */
     public static final Duration USUAL_FAILOVER = Duration.ofMillis(Millis.USUAL_FAILOVER);
 
-    /** Only what must outlast a failover grows with it beyond this. Timeouts, delays and rests do not. */
+    /**
+     * The limit of the time scale. Only what must outlast a failover grows with the failover time beyond it. Timeouts,
+     * delays and rests do not.
+     */
     public static final long LONGEST_SCALE_MILLIS = 5_000;
 
     private final Choices choices = new Choices();
@@ -69,7 +72,7 @@ public final class Generator {
         return facts;
     }
 
-    /** From now on, only these faults are drawn. */
+    /** Restricts later draws to these faults. */
     public void restrictTo(List<FaultTemplate> faults) {
         repertoire = repertoire.withFaults(faults);
     }
@@ -97,7 +100,7 @@ public final class Generator {
         return ClusterSettings.draw(repertoire, choices, electionTimeout, profile, required);
     }
 
-    /** A context such as a strategy would get for its requirements. No choice is counted. */
+    /** Returns a context such as a strategy would get for its requirements. No choice is counted. */
     public DrawContext preview(long electionTimeout, StoreProfile profile, ClusterRequirements required) {
         return context(ClusterSettings.draw(repertoire, new Choices(), electionTimeout, profile, required), profile);
     }
@@ -117,7 +120,9 @@ public final class Generator {
         return new Episode(number, draft, episode.parts(), episode.choices());
     }
 
-    /** These faults under one workload, for a store whose {@link StoreProfile} is not measured. */
+    /**
+     * Returns an episode with these faults under one workload, for a store whose {@link StoreProfile} is not measured.
+     */
     public Episode episode(
             long number,
             ClusterSettings cluster,

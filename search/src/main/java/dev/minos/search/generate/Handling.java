@@ -17,11 +17,14 @@ public record Handling(
     /** What an episode is drawn to measure. Every episode also shows the times of restarts and of its final checks. */
     public enum Measures {
         NOTHING,
-        /** Its faults aim at elections, so it has tested too little unless the leader changes and writes succeed. */
+        /**
+         * The episode's faults aim at elections, so it has tested too little unless the leader changes and writes
+         * succeed.
+         */
         ELECTIONS,
-        /** It has the same faults in every search, so such episodes alone do not let a search pass. */
+        /** The episode has the same faults in every search, so such episodes alone do not let a search pass. */
         FAILOVER,
-        /** It shows whether the store keeps its leader with the cluster's election timeout. */
+        /** The episode shows whether the store keeps its leader with the cluster's election timeout. */
         TIMEOUT
     }
 
@@ -29,7 +32,7 @@ public record Handling(
         return new Handling(what, hasWriteback, hasFixedValues, excused);
     }
 
-    /** The store then makes the same disk calls in every episode. */
+    /** Returns a copy with which the store makes the same disk calls in every episode. */
     public Handling withRecurringCalls() {
         return new Handling(measures, true, true, excused);
     }

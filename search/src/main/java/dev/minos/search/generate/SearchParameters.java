@@ -29,7 +29,7 @@ public interface SearchParameters {
         double LEAST = 0.01;
 
         double WALK = 1.2;
-        /** Such a store gets no chains, and the other strategies mostly wait for its restarts. */
+        /** A heavy store gets no chains, and the other strategies mostly wait for its restarts. */
         double WALK_OF_HEAVY_STORE = 8;
 
         double WALK_WITHOUT_ELECTIONS = 0.3;
@@ -43,7 +43,7 @@ public interface SearchParameters {
         double DISKS_OR_CLOCKS = 0.25;
         double PACKETS = 0.15;
 
-        /** For transactions at a primary that is never replaced. */
+        /** The share of contention for transactions at a primary that is never replaced. */
         double CONTENTION_AT_PRIMARY = 0.4;
 
         double CONTENTION = 0.18;
@@ -60,7 +60,10 @@ public interface SearchParameters {
         double LAG_UNTRIED = 0.2;
         double LAG = 0.02;
 
-        /** While no lag has been long enough for a snapshot, which no other strategy then makes the store send. */
+        /**
+         * The share of lags while no lag has been long enough for a snapshot, which no other strategy then makes the
+         * store send.
+         */
         double LAG_GROWING = 0.8;
 
         double OPERATIONS_UNTRIED = 0.2;
@@ -70,10 +73,10 @@ public interface SearchParameters {
         double OUTAGES_BESIDE_CHAINS = 0.22;
         double OUTAGES = 0.5;
 
-        /** Of single faults, while some kind has not run. */
+        /** The share of single faults, while some kind has not run. */
         double UNTRIED_FAULTS = 0.65;
 
-        /** Of single faults, while some workload has not met some family. */
+        /** The share of single faults, while some workload has not met some family. */
         double UNMET_PAIRS = 0.3;
 
         double UPGRADES = 0.45;
@@ -99,7 +102,10 @@ public interface SearchParameters {
         double DISK_ERRORS = 0.45;
         double DISK_ERRORS_OF_ONE_NODE = 0.3;
 
-        /** Of a store with one node. It exceeds that of the sweep, so that even a short search has a full disk. */
+        /**
+         * The share of disk errors in a store with one node. It exceeds that of the sweep, so that even a short search
+         * has a full disk.
+         */
         double DISK_ERRORS_UNTRIED = 5;
 
         /** Single faults treat a form of less weight as a minor one. */
@@ -144,7 +150,7 @@ public interface SearchParameters {
         /** A fault that spares the new leader hits the node that voted for it. */
         double STRIKE_VOTER = 0.8;
 
-        /** Of five nodes, two are cut off together. */
+        /** In a cluster of five nodes, two are cut off together. */
         double CUT_OFF_PAIR = 0.7;
 
         /** The links to a candidate are slowed, and not cut. */
@@ -162,7 +168,7 @@ public interface SearchParameters {
         /** The next fault strikes while the leader repairs the log of a node that has returned. */
         double INTERRUPT_REPAIR = 0.4;
 
-        /** That fault waits for an acknowledged write. */
+        /** A fault that interrupts the repair of a log waits for an acknowledged write. */
         double REPAIR_AT_WRITE = 0.8;
 
         double AWAIT_RESTART = 0.5;
@@ -212,7 +218,7 @@ public interface SearchParameters {
         double SLIGHT = 0.75;
     }
 
-    /** These times bound the profile and the cost of an episode. */
+    /** The times that bound the profile and the cost of an episode. */
     interface Millis {
         long USUAL_FAILOVER = 1_200;
         long LEAST_FAILOVER = 400;
@@ -245,7 +251,7 @@ public interface SearchParameters {
         long MOST_FAULT_TIME = 40_000;
         long LEAST_CLUSTER_LIFE = 10_000;
 
-        /** Of the slow links under a chain. */
+        /** The longest delay of the slow links under a chain. */
         long MOST_CHAIN_DELAY = 80;
 
         /** After lost packets, a connection may stay silent for this long. */

@@ -40,7 +40,7 @@ public enum TrafficProfile {
     private static final OperationKind READ = OperationKind.of("read");
     private static final OperationKind STRONG = READ.inMode("consistent");
 
-    /** It scales the usual rates of a workload other than registers. */
+    /** The factor that scales the usual rates of a workload other than registers. */
     private final double factor;
 
     TrafficProfile(double factor) {
@@ -52,7 +52,7 @@ public enum TrafficProfile {
         return this == BURST || this == DENSE;
     }
 
-    /** The length of an episode without faults. */
+    /** Returns the length of an episode without faults. */
     Duration time() {
         return Duration.ofSeconds(this == DENSE ? 6 : this == BURST || this == USUAL ? 1 : 3);
     }
@@ -141,7 +141,7 @@ public enum TrafficProfile {
                         new ClientGroup(nodes, Math.floorDiv(100, nodes), writes),
                         new ClientGroup(nodes, Math.floorDiv(50, nodes), reads),
                         new ClientGroup(nodes, 15, weak.mix()));
-            // In closed loops, since clients with a rate rarely meet.
+            // These clients run in closed loops, since clients with a rate rarely meet.
             case BURST, DENSE ->
                 List.of(
                         new ClientGroup(2 * count, 0, racing),

@@ -44,7 +44,7 @@ public final class Workloads {
                 Map.of("consistent", Expectation.LINEARIZABLE, "default", Expectation.ANY, "stale", Expectation.ANY));
     }
 
-    /** The clients of a built-in scenario, with another rate and timeout. */
+    /** Returns the clients of a built-in scenario, with another rate and timeout. */
     static Scenario varied(Scenario scenario, int nodes, long failover, Choices choices) {
         Scenario builtIn = scenario.withNodes(nodes);
         Workload usual = builtIn.workload();
@@ -106,7 +106,10 @@ public final class Workloads {
                 .toList();
     }
 
-    /** A client that gives up early keeps sending during a fault; a patient one gets the responses that come after it. */
+    /**
+     * Draws the clients' timeout. A client that gives up early keeps sending during a fault; a patient one gets the
+     * responses that come after it.
+     */
     public static Duration timeout(long failover, Choices choices) {
         long scale = Math.min(failover, Generator.LONGEST_SCALE_MILLIS);
         boolean isShort = choices.either("short timeout", Decay.HALF);
@@ -119,7 +122,10 @@ public final class Workloads {
         return with(scenario, timeout, scenario.workload().groups());
     }
 
-    /** The clients wait at least so many milliseconds for a response, and the run for a recovery. */
+    /**
+     * Returns a scenario whose clients wait at least so many milliseconds for a response, and whose run waits at least
+     * so many for a recovery.
+     */
     public static Scenario waiting(Scenario scenario, long response, long recovery) {
         Workload clients = scenario.workload();
         Timing old = scenario.timing();
@@ -131,7 +137,10 @@ public final class Workloads {
         return ScenarioBuilder.of(withTimeout(scenario, timeout), draft -> draft.timing = timing);
     }
 
-    /** The clients of a user's scenario stay as they are, and those of a Maelstrom program as their source drew them. */
+    /**
+     * Returns whether the search may vary a scenario's clients. The clients of a user's scenario stay as they are, and
+     * those of a Maelstrom program as their source drew them.
+     */
     public static boolean mayVary(Scenario clients) {
         return clients.description().equals(DESCRIPTION)
                 && !clients.workload().kind().word().equals(MaelstromTasks.WORKLOAD);

@@ -52,7 +52,7 @@ final class WalkPlan {
     private final long patience;
 
     private final List<Plan.Step> steps = new ArrayList<>();
-    /** Whether the previous step has left a node that must start. */
+    /** True if the previous step has left a node that must start. */
     private boolean wasDown;
 
     /** What the store must do under the faults of a step. */
@@ -139,7 +139,10 @@ final class WalkPlan {
         return choices.between(context.failover() / 8.0, 2.0 * context.failover());
     }
 
-    /** A member is replaced while it is away, or while another node is. Returns the start of the next step. */
+    /**
+     * Adds the steps that replace a member while it is away, or while another node is. Returns the start of the next
+     * step.
+     */
     private When changeMembers(When start) {
         String member = choices.any(context.nodes());
         List<String> away = choices.chance(0.5) ? List.of(member) : minority(spare, choices.chance(0.5));
@@ -151,7 +154,10 @@ final class WalkPlan {
         return amidJoin(member);
     }
 
-    /** A removal may take seconds, so times count from the member's restart. Only on a bad link is a catch-up long enough to strike. */
+    /**
+     * Returns the start of a step that strikes while a member joins. A removal may take seconds, so times count from
+     * the member's restart. Only on a bad link is a catch-up long enough to strike.
+     */
     private When amidJoin(String member) {
         List<Fault> links = faults.linksOfJoin(member);
         if (links.isEmpty()) {
@@ -166,7 +172,10 @@ final class WalkPlan {
         return when.onOrAnyway(Event.CATCH_UP, choices.between(1, AMID_CATCH_UP), 2 * joining);
     }
 
-    /** A process that has only just been started has not touched its files yet. */
+    /**
+     * Returns a delay that ends late in a node's start. A process that has only just been started has not touched its
+     * files yet.
+     */
     private long whileStarting() {
         long restart = context.profile().restart();
         return choices.between(1 + restart / 2.0, 1.0 + restart);
@@ -210,7 +219,7 @@ final class WalkPlan {
         return new Step(together, later, takesLeader && isOwed, service);
     }
 
-    /** Without a reported leader, the first node stands for it. */
+    /** Returns random nodes to take away. Without a reported leader, the first node stands for the leader. */
     private List<String> minority(int count, boolean takesLeader) {
         List<String> rest = new ArrayList<>(context.nodes());
         if (followsLeader) {
@@ -274,7 +283,10 @@ final class WalkPlan {
                 .onOrAnyway(event, delay, latest + (wasDown ? context.profile().restart() : 0));
     }
 
-    /** A store that may have no majority gets only the time that it would need with one. */
+    /**
+     * Returns how long a step waits for service. A store that may have no majority gets only the time that it would
+     * need with one.
+     */
     private long patience(Step step) {
         return step.service == Service.OWED ? patience : usualWait(step);
     }
@@ -284,7 +296,7 @@ final class WalkPlan {
                 + (wasDown ? context.profile().restart() : 0);
     }
 
-    /** A step with a delay does not hold up the end of the previous one. */
+    /** Adds the faults of a step to the plan. A step with a delay does not hold up the end of the previous one. */
     private void add(When start, Step step, long hold, int writes) {
         When when = start;
         for (Fault fault : step.together) {

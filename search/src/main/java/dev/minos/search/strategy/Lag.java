@@ -56,7 +56,7 @@ public final class Lag implements Strategy {
     private boolean isEnough;
     private boolean isHopeless;
 
-    /** Whether a lag is running. Its result decides the next lag, so another job would only repeat it. */
+    /** True if a lag is running. Its result decides the next lag, so another job would only repeat it. */
     private boolean awaitsResult;
 
     @Override

@@ -17,7 +17,7 @@ public final class Nightly {
 
     public static final Duration USUAL_TIME = Duration.ofHours(3);
 
-    /** What one takes with the start of its cluster and its verdict, on a machine with two cores. */
+    /** The time that one scenario takes with the start of its cluster and its verdict, on a machine with two cores. */
     private static final Duration ROUND = Duration.ofSeconds(50);
 
     private static final int STEPS = 10;
@@ -28,7 +28,7 @@ public final class Nightly {
 
     private Nightly() {}
 
-    /** About as many scenarios as fit into the time. */
+    /** Returns about as many scenarios as fit into the time. */
     public static Suite suite(Repertoire repertoire, long seed, Duration time) {
         List<FaultTemplate> faults = repertoire.faults().stream()
                 .map(FaultTemplate::withoutClosingCrash)

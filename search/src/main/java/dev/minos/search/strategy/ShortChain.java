@@ -119,7 +119,7 @@ public enum ShortChain {
             Set.of(),
             c -> c.first(c.hit("it", ISOLATE, ISOLATE, PAUSE), c.elections(1.5, 2))
                     .jumpClock("it", "-")),
-    /** For the others, its lease ends early. */
+    /** The clocks of the other nodes jump ahead, so that the leader's lease ends early for them. */
     CLOCKS_AHEAD(
             4, Set.of(), c -> c.first(c.hit("it", ISOLATE), c.elections(1.5, 2)).jumpClock("others", "+"));
 
@@ -136,7 +136,7 @@ public enum ShortChain {
 
     /** What makes a chain much more likely to hit its moment, or to leave a trace. */
     enum Aid {
-        /** They leave time to strike between a message and its arrival. */
+        /** Slow links leave time to strike between a message and its arrival. */
         SLOW_LINKS,
         /** Snapshots are so rare that none repairs a replica that has gone wrong. */
         LONG_LOGS,
@@ -150,7 +150,10 @@ public enum ShortChain {
         this.script = script;
     }
 
-    /** In milliseconds. The delay is that of a link, or the time that a message takes without one. */
+    /**
+     * The times of a cluster, in milliseconds. The delay is that of a link, or the time that a message takes without
+     * one.
+     */
     public record Times(long election, long delay, long restart) {}
 
     /** Collects the steps of one chain. */
@@ -159,7 +162,7 @@ public enum ShortChain {
         final Set<FaultKind> kinds;
         final Times times;
         final Choices choices;
-        /** As long as an election may take, with split votes and a node that is still starting. */
+        /** The time that an election may take, with split votes and a node that is still starting. */
         final long patience;
 
         Script(Set<FaultKind> kinds, Times times, Choices choices) {
@@ -169,7 +172,7 @@ public enum ShortChain {
             patience = 5 * (times.election + 2 * times.delay) + times.restart;
         }
 
-        /** It strikes while a leader serves. */
+        /** Adds the first fault, which strikes while a leader serves. */
         Script first(Fault fault, long hold) {
             return add(fault, then(0).on(WRITE, 0, patience), hold);
         }
@@ -207,7 +210,7 @@ public enum ShortChain {
         }
     }
 
-    /** The steps of a chain of these faults; none for {@link #NONE}. */
+    /** Returns the steps of a chain of these faults. There are none for {@link #NONE}. */
     static List<Plan.Step> draw(Set<Aid> aids, Set<FaultKind> kinds, Times times, Choices choices) {
         // Each kind of episode takes turns of its own.
         String subject = "short chain with " + aids + " "
@@ -219,7 +222,7 @@ public enum ShortChain {
                 .steps(kinds, times, choices);
     }
 
-    /** 0 unless every step can be made of these faults. */
+    /** Returns the weight of this chain, which is 0 unless every step can be made of these faults. */
     public double weight(Set<Aid> given, Set<FaultKind> kinds, Times times) {
         List<FaultKind> used = steps(kinds, times, new Choices()).stream()
                 .map(step -> FaultKind.of(step.fault()))

@@ -30,7 +30,9 @@ public final class TimeoutTrial implements Strategy.First {
     private boolean hasFailed;
     private boolean isProven;
 
-    /** The store's own timeout and the unit in which it counts are 0 if its file does not declare them. */
+    /**
+     * Starts a trial. The store's own timeout and the unit in which it counts are 0 if its file does not declare them.
+     */
     public TimeoutTrial(long declared, long tick) {
         this.declared = declared;
         this.tick = tick;
@@ -82,7 +84,10 @@ public final class TimeoutTrial implements Strategy.First {
         return profile.withTimeout(isBorne ? timeout : 0, election, StoreProfile.failoverAfter(election));
     }
 
-    /** A longer election has waited for a slow link or a restart, and a shorter one was due to an earlier fault. */
+    /**
+     * Returns a measured election time, limited to what the proven timeout makes plausible. A longer election has
+     * waited for a slow link or a restart, and a shorter one was due to an earlier fault.
+     */
     public long plausible(long election) {
         return isProven && election > 0 ? Math.max(timeout, Math.min(election, timeout * 7 / 4 + tick)) : election;
     }
