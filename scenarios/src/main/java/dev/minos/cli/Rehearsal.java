@@ -24,7 +24,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * For the launcher: runs the short commands once, so that their classes can be listed and archived. The argument is an empty
+ * Runs the short commands once, so that the launcher can list and archive their classes. The argument is an empty
  * directory, which {@code MINOS_HOME} names too.
  */
 final class Rehearsal {
@@ -63,7 +63,10 @@ final class Rehearsal {
         Main.execute(nowhere, nowhere, words);
     }
 
-    /** The first class that the archive lacks costs a command a fifth of its time, because every jar is opened. */
+    /**
+     * Loads all classes of these packages in a jar. The first class that the archive lacks costs a command a fifth of
+     * its time, because every jar is opened.
+     */
     private static void loadRest(Class<?> inJar, String packages)
             throws IOException, URISyntaxException, ClassNotFoundException {
         Pattern wanted = Pattern.compile("(" + packages + ".*)\\.class");

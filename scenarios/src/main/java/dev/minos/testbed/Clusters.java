@@ -49,7 +49,7 @@ public final class Clusters implements Systems {
         this.preflight = preflight;
     }
 
-    /** From now on, no scenario is fitted to the store, because the user has chosen its clients. */
+    /** Stops fitting the load of scenarios to the store, because the user has chosen their clients. */
     public Clusters keepingLoads() {
         keepsLoads = true;
         return this;
@@ -107,7 +107,10 @@ public final class Clusters implements Systems {
         }
     }
 
-    /** The scenarios were tuned for Minos' own nodes, and a Maelstrom program is held to the rate of its task. */
+    /**
+     * Measures the store's baseline. Minos' own nodes get none, because the scenarios were tuned for them, and neither
+     * does a Maelstrom program, which is held to the rate of its task.
+     */
     @Override
     public Baseline baseline(SystemUnderTest system, Scenario scenario, BooleanSupplier stopped) {
         if (place.carriesMessages()
@@ -122,7 +125,10 @@ public final class Clusters implements Systems {
         }
     }
 
-    /** A copy of a built-in scenario is the user's own once it has another name or description. */
+    /**
+     * Returns whether Minos has chosen the load of a scenario. A copy of a built-in scenario is the user's own once it
+     * has another name or description.
+     */
     @Override
     public boolean choosesLoad(Scenario scenario) {
         return !keepsLoads

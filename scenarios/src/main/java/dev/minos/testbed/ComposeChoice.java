@@ -21,7 +21,7 @@ public record ComposeChoice(List<Path> files, List<String> nodes, boolean allows
         nodes = List.copyOf(nodes);
     }
 
-    /** The options with these nodes, as a run records them. */
+    /** Returns the options with these nodes, as a run records them. */
     List<String> arguments(List<String> chosen) {
         return Stream.of(
                         files.stream().map(file -> FILE + file.toAbsolutePath()),

@@ -16,7 +16,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Finds what this machine lacks for a place's faults. It starts nothing, so it cannot hide a failure. One thread. */
+/**
+ * Finds what this machine lacks for a place's faults. It starts nothing, so it cannot hide a failure. Instances are for
+ * one thread.
+ */
 public final class Prerequisites {
     private final Map<Need, List<String>> probed = new EnumMap<>(Need.class);
     private final Function<Need, List<String>> machine;
@@ -59,7 +62,10 @@ public final class Prerequisites {
         return skips && !kept.isEmpty() ? new Suite(suite.name(), suite.description(), kept, skipped) : suite;
     }
 
-    /** It lacks its second build, or needs both packets and the streams of a proxy. */
+    /**
+     * Returns whether no machine could run the scenario, because it lacks its second build, or needs both packets and
+     * the streams of a proxy.
+     */
     private static boolean runsNowhere(Scenario scenario) {
         boolean needsStreams = scenario.faults().stream()
                 .map(fault -> FaultKind.of(fault).mechanism())

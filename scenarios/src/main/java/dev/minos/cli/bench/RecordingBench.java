@@ -17,7 +17,7 @@ record RecordingBench(Path below, RecordedLoad.Times times, PrintWriter out) {
     private static final int KEYS = 1000;
     private static final long SEED = 1;
 
-    /** With a cluster of its own: the history must hold everything that was ever written under its keys. */
+    /** Measures on a new cluster, because the history must hold everything that was ever written under its keys. */
     void measure(int clients) throws IOException, InterruptedException {
         try (BenchDirectory directory = BenchDirectory.below(below);
                 MinosSystem system = new MinosSystem(3, directory.path(), Map.of(), SEED)) {
@@ -26,7 +26,10 @@ record RecordingBench(Path below, RecordedLoad.Times times, PrintWriter out) {
         }
     }
 
-    /** Bare before and after: a cluster that has run longer is faster. */
+    /**
+     * Measures recorded clients, and the bare generator both before and after them, because a cluster that has run
+     * longer is faster.
+     */
     private void measure(MinosSystem system, int number, Path directory) throws IOException, InterruptedException {
         String leader = system.leader();
         if (leader == null) {

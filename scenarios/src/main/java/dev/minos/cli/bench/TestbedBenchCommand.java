@@ -134,7 +134,10 @@ public final class TestbedBenchCommand extends Subcommand {
         }
     }
 
-    /** Seconds from the launch of a node without peers, with the JVM flags of a run's nodes, until it is ready. */
+    /**
+     * Returns the seconds from the launch of a node without peers, with the JVM flags of a run's nodes, until it is
+     * ready.
+     */
     private static List<Double> loneStarts(Path directory) throws IOException, InterruptedException {
         List<Double> seconds = new ArrayList<>();
         for (int i = 0; i < LONE_STARTS; i++) {

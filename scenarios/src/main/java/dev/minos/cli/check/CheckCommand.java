@@ -291,7 +291,7 @@ public final class CheckCommand implements Callable<Integer> {
         }
     }
 
-    /** A line for each scenario that was left out by a suite in or below the named directories. */
+    /** Returns a line for each scenario that was left out by a suite in or below the named directories. */
     private List<String> skipped(List<Path> files) throws IOException {
         Set<String> lines = new LinkedHashSet<>();
         Set<Path> seen = new LinkedHashSet<>();

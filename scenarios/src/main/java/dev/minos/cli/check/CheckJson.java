@@ -37,7 +37,10 @@ public final class CheckJson {
         return text(object(judged));
     }
 
-    /** And per mode and key that is linearizable the indexes of its operations in an order in which they can have happened. */
+    /**
+     * Returns the line of JSON with the witnesses: for each mode and linearizable key, the indexes of its operations in
+     * an order in which they can have happened.
+     */
     public static String lineWithWitness(JudgedHistory judged) {
         ObjectNode json = object(judged);
         ArrayNode witness = json.putArray("witness");
@@ -140,7 +143,10 @@ public final class CheckJson {
         }
     }
 
-    /** A file that could not be read: {@code valid} is unknown, the reason names the line. */
+    /**
+     * Returns the line for a file that could not be read. Its {@code valid} is unknown, and its reason names the line
+     * of the file.
+     */
     public static String unreadable(String file, @Nullable String reason) {
         return text(unchecked(file, reason));
     }
@@ -187,7 +193,7 @@ public final class CheckJson {
         json.set("valid", general(mode).get("valid"));
     }
 
-    /** The fields that {@code verdict.json} has for any workload. */
+    /** Returns the fields that {@code verdict.json} has for any workload. */
     private static ObjectNode general(JudgedMode mode) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         CheckResult result = mode.check();
@@ -239,7 +245,10 @@ public final class CheckJson {
                         json.withObjectProperty("figures").put(name, new BigDecimal(value.toString())));
     }
 
-    /** Unlike {@code toString}, this needs no ObjectMapper, which takes longer to set up than most checks run. */
+    /**
+     * Returns JSON as text. Unlike {@code toString}, this needs no ObjectMapper, which takes longer to set up than most
+     * checks run.
+     */
     private static String text(ObjectNode json) {
         StringWriter text = new StringWriter();
         try (JsonParser in = json.traverse();

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Checks files, and prints each result as soon as it and those before it are known. One thread. */
+/** Checks files, and prints each result as soon as it and those before it are known. Instances are for one thread. */
 public record CheckSession(
         HistoryJudge judge, Output output, @Nullable CheckReport report) {
     /** Where and how results are printed. */

@@ -127,12 +127,15 @@ public record CheckText(PrintWriter out) {
         }
     }
 
-    /** Keys and errors can have any length. */
+    /** Prints a line that is cut to a limit, because keys and errors can have any length. */
     private void printCut(String line) {
         printPlain(line.length() <= LONGEST_LINE ? line : line.substring(0, LONGEST_LINE) + "...");
     }
 
-    /** A file's words can have characters that control the terminal, or that reverse the rest of the line. */
+    /**
+     * Prints a line with its invisible characters replaced. A file's words can have characters that control the
+     * terminal, or that reverse the rest of the line.
+     */
     private void printPlain(String line) {
         out.println(INVISIBLE.matcher(line).replaceAll("?"));
     }

@@ -46,7 +46,7 @@ public final class HistoryFiles {
 
     private HistoryFiles() {}
 
-    /** The file itself, or the histories below a directory in alphabetical order. */
+    /** Returns the file itself, or the histories below a directory in alphabetical order. */
     public static List<Path> in(Path path) throws IOException {
         if (path.equals(STANDARD_INPUT) || !Files.isDirectory(path)) {
             return List.of(path);
@@ -97,7 +97,10 @@ public final class HistoryFiles {
         }
     }
 
-    /** Without the endings of compressed and rotated files; empty if there is none. */
+    /**
+     * Returns a file's extension without the endings of compressed and rotated files. The result is empty if there is
+     * none.
+     */
     private static String extension(Path file) {
         String name = name(file).toLowerCase(Locale.ROOT).replaceFirst("(\\.gz|\\.\\d+)+$", "");
         return name.contains(".") ? name.substring(name.lastIndexOf('.')) : "";
@@ -109,7 +112,10 @@ public final class HistoryFiles {
         }
     }
 
-    /** The start may be a link ({@code store/latest}); links to directories below it are not followed. */
+    /**
+     * Adds the histories in and below a directory. The start may be a link ({@code store/latest}); links to directories
+     * below it are not followed.
+     */
     private void search(Path directory, List<Pattern> names) throws IOException {
         List<Path> entries = entries(directory);
         entries.stream().filter(entry -> NAMED.contains(name(entry))).forEach(unreadable::add);
@@ -131,7 +137,10 @@ public final class HistoryFiles {
         }
     }
 
-    /** A scenario that was skipped, failed to start or never began has a verdict too. */
+    /**
+     * Adds the runs that have no history. A scenario that was skipped, failed to start or never began has a verdict
+     * too.
+     */
     private void addRunsWithoutHistory(Path directory, List<Path> here) throws IOException {
         if (here.isEmpty() && RecordedRun.hasVerdict(directory)) {
             found.add(directory.resolve(PREFERRED.get(0)));
@@ -157,7 +166,10 @@ public final class HistoryFiles {
                 .orElse(null);
     }
 
-    /** A run that crashed before it wrote its history still has its log. */
+    /**
+     * Returns the histories of a directory that has no file with a preferred name. A run that crashed before it wrote
+     * its history still has its log.
+     */
     private static List<Path> others(Path directory, List<Path> entries, List<Pattern> names) {
         List<Path> histories = entries.stream()
                 .filter(file -> isCandidate(name(file), names) && isHistory(file))
@@ -199,7 +211,7 @@ public final class HistoryFiles {
         return directory != null && LINKS.contains(name(directory));
     }
 
-    /** Empty if there is no such file. */
+    /** Returns the first bytes of a file as text, which is empty if there is no such file. */
     static String start(Path file, int bytes) throws IOException {
         try (InputStream in = Files.isRegularFile(file) ? Files.newInputStream(file) : InputStream.nullInputStream()) {
             return new String(in.readNBytes(bytes), StandardCharsets.ISO_8859_1);

@@ -59,13 +59,13 @@ public record HistoryJudge(
     /** @param model the name of the model, or of the workload whose checker was used */
     record Results(String model, int keys, List<JudgedMode> modes, List<String> notes) {}
 
-    /** The same with other options and no progress line. */
+    /** Returns a copy with other options and no progress line. */
     HistoryJudge silent(CheckOptions other, Depth wanted) {
         CheckProgress none = CheckProgress.none();
         return new HistoryJudge(reading, fields, models, transactions, other, mode, maxStaleness, wanted, none);
     }
 
-    /** The same for another question. */
+    /** Returns a copy that reads with other options, and checks another model or other levels. */
     HistoryJudge asking(ReadOptions read, ModelChoice model, TransactionChoice levels) {
         return new HistoryJudge(read, fields, model, levels, options, mode, maxStaleness, depth, progress);
     }
@@ -76,7 +76,7 @@ public record HistoryJudge(
                 .read(naming(), progress.reading(Files.size(file)));
     }
 
-    /** How a history that is not of a run is read for the chosen model. */
+    /** Returns how a history that is not of a run is read for the chosen model. */
     HistoryFile.Naming naming() {
         return models.isOwn() ? HistoryFile.Naming.FOR_OWN_MODEL : HistoryFile.Naming.STANDARD;
     }
@@ -95,7 +95,10 @@ public record HistoryJudge(
         }
     }
 
-    /** A pipe can be read once only, and its beginning tells the format. */
+    /**
+     * Reads and checks one file. A pipe is copied first, because it can be read only once, and its beginning tells the
+     * format.
+     */
     public JudgedHistory judge(Path file) throws IOException {
         boolean isInput = file.equals(HistoryFiles.STANDARD_INPUT);
         if (!isInput && (!Files.exists(file) || Files.isRegularFile(file) || Files.isDirectory(file))) {
@@ -117,7 +120,10 @@ public record HistoryJudge(
         }
     }
 
-    /** A single run stays a run, whose history is complete and has a checker of its own. */
+    /**
+     * Checks the files as one joined history. A single run stays a run, whose history is complete and has a checker of
+     * its own.
+     */
     JudgedHistory judgeJoined(List<Path> files) throws IOException {
         Path file = files.get(0);
         boolean isRun =
@@ -202,7 +208,7 @@ public record HistoryJudge(
                 file, format.label(), found.model(), history, found.keys(), modes, verdict, isRun, notes);
     }
 
-    /** A run is checked as its scenario says; null if an option asks for something else. */
+    /** Returns the judge that checks a run as its scenario says, or null if an option asks for something else. */
     private @Nullable Judge ownJudge(RecordedRun run) throws IOException {
         if (models.name() != null || maxStaleness != null || !transactions.equals(TransactionChoice.DEFAULTS)) {
             return null;
@@ -230,7 +236,7 @@ public record HistoryJudge(
         return new Results(judge.workload().kind().word(), history.byKey().size(), judged, List.of());
     }
 
-    /** The options with the model for this history, for timing its check as it was read. */
+    /** Returns the options with the model for this history, for timing its check as it was read. */
     public CheckOptions fitting(Path file, History history) throws IOException {
         Format format = new HistoryFile(file, reading, fields).format();
         ReadOptions.Keys keys = reading.forFile(file).keys();

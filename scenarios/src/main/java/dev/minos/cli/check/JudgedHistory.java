@@ -43,7 +43,7 @@ public record JudgedHistory(
         return history.origin().sources();
     }
 
-    /** The same for a file that is of no run, without the verdicts that the doubt would reverse. */
+    /** Returns a copy without the verdicts that the doubt would reverse. The file must not belong to a run. */
     JudgedHistory withDoubt(Doubt doubt) {
         List<JudgedMode> doubted =
                 modes.stream().map(mode -> mode.withDoubt(doubt)).toList();
@@ -52,7 +52,7 @@ public record JudgedHistory(
         return new JudgedHistory(file, format, model, history, keys, doubted, overall, false, notes);
     }
 
-    /** The file and line of each of these indexes; empty unless the history is joined. */
+    /** Returns the file and line of each of these indexes. The result is empty unless the history is joined. */
     SortedMap<Integer, Sources.Place> places(Stream<Integer> indexes) {
         SortedMap<Integer, Sources.Place> places = new TreeMap<>();
         Set<Integer> wanted = sources().isJoined() ? indexes.collect(Collectors.toSet()) : Set.of();
@@ -68,7 +68,10 @@ public record JudgedHistory(
         return history.size();
     }
 
-    /** Of several exit codes the one that says most: violated, unreadable, the testbed failed, wrong usage, unknown. */
+    /**
+     * Returns the most important of several exit codes, in this order: violated, unreadable, the testbed failed, wrong
+     * usage, unknown.
+     */
     public static int worst(List<Integer> codes) {
         int[] worstFirst = {
             ExitCode.VIOLATED, ExitCode.UNREADABLE_INPUT, ExitCode.TESTBED, ExitCode.USAGE, ExitCode.UNKNOWN

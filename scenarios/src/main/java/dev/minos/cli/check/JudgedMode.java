@@ -56,7 +56,7 @@ public record JudgedMode(
                 : this;
     }
 
-    /** A guarantee that is checked without a model. */
+    /** Returns the result of a guarantee that is checked without a model. */
     static JudgedMode of(String name, String claim, CheckResult check) {
         ModeResult.Subject subject =
                 new ModeResult.Subject(name.isEmpty() ? "the operations" : name, claim, null, false, false);
@@ -64,12 +64,12 @@ public record JudgedMode(
         return new JudgedMode(result, check, null, null, List.of());
     }
 
-    /** The same mode without a verdict. */
+    /** Returns a copy whose verdict is unknown. */
     JudgedMode unknown(String reason) {
         return new JudgedMode(Judge.unknown(result, reason), CheckResult.unknown(reason), null, vacuity, List.of());
     }
 
-    /** The read mode; null when the history's reads name none. */
+    /** Returns the read mode, or null when the history's reads name none. */
     @Nullable
     String mode() {
         return result.mode().isEmpty() ? null : result.mode();
@@ -79,12 +79,12 @@ public record JudgedMode(
         return vacuity != null;
     }
 
-    /** What deserves a warning although it is no violation. */
+    /** Returns what deserves a warning although it is no violation. */
     List<String> warnings() {
         return check.warnings().stream().map(AnomalyText::plain).distinct().toList();
     }
 
-    /** The figures of the check as lines of text; empty if it has none. */
+    /** Returns the figures of the check as lines of text. The result is empty if it has none. */
     List<String> figureLines() {
         List<String> lines = new ArrayList<>();
         check.figures().forEach((name, value) -> {
@@ -99,13 +99,13 @@ public record JudgedMode(
         return lines;
     }
 
-    /** Empty for a checker that does not work key by key. */
+    /** Returns the result of each key. The list is empty for a checker that does not work key by key. */
     List<KeyResult> keyResults() {
         Verdict verdict = check.verdict();
         return verdict == null ? List.of() : verdict.keys();
     }
 
-    /** The keys without a verdict of their own, if another key is violated. */
+    /** Returns the keys without a verdict of their own, if another key is violated. */
     List<KeyResult> undecided() {
         return violated()
                 ? keyResults().stream()
@@ -114,7 +114,7 @@ public record JudgedMode(
                 : List.of();
     }
 
-    /** A sentence about {@link #undecided}; null if there are none. */
+    /** Returns a sentence about {@link #undecided}, or null if there are none. */
     @Nullable
     String undecidedNote() {
         List<KeyResult> undecided = undecided();
@@ -130,13 +130,13 @@ public record JudgedMode(
                         : undecided.get(0).reason());
     }
 
-    /** The engines that decided, with commas; empty if none did. */
+    /** Returns the engines that decided, with commas. The result is empty if none did. */
     String engines() {
         Verdict verdict = check.verdict();
         return verdict == null ? "" : verdict.engines();
     }
 
-    /** Whether the guarantee is neither linearizability nor a consistency level. */
+    /** Returns whether the guarantee is neither linearizability nor a consistency level. */
     boolean isInvariant() {
         return !result.subject().linearizability() && result.subject().level() == null;
     }
@@ -153,7 +153,7 @@ public record JudgedMode(
         return check.verdict() instanceof Verdict.Violated violated ? violated.counterexamples() : List.of();
     }
 
-    /** The indexes of the operations that are shown: of the first anomaly of each name, and of the measures. */
+    /** Returns the indexes of the operations that are shown: of the first anomaly of each name, and of the measures. */
     Stream<Integer> shown() {
         Set<String> names = new HashSet<>();
         Stream<Integer> ofAnomalies = counterexamples().isEmpty()
@@ -164,7 +164,7 @@ public record JudgedMode(
         return Stream.concat(ofAnomalies, MeasuresText.cited(result.measures()));
     }
 
-    /** What is impossible, or why it is not known; null for a linearizable history. */
+    /** Returns what is impossible, or why it is not known, or null for a linearizable history. */
     @Nullable
     String reason() {
         return check.anomalies().isEmpty()

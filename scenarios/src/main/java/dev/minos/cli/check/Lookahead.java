@@ -17,8 +17,9 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks small files on all cores before their turn. Such a check shares the machine, so its result counts only if it came
- * too quickly for any limit to matter. Every other file is left to the caller, and after a slow one all the rest. One thread.
+ * Checks small files on all cores before their turn. Such a check shares the machine, so its result counts only if it
+ * came too quickly for any limit to matter. Every other file is left to the caller, and after a slow one all the rest.
+ * Instances are for one thread.
  */
 final class Lookahead implements AutoCloseable {
     private static final long MOST_BYTES = 1 << 20;
@@ -51,7 +52,7 @@ final class Lookahead implements AutoCloseable {
                         usual.depth());
     }
 
-    /** The result for the next file; null if the caller must check it. */
+    /** Returns the result for the next file, or null if the caller must check it. */
     @Nullable
     JudgedHistory next() {
         if (isFirst) {

@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
  * @param log empty if it is missing, like {@code results}
  */
 record MaelstromRun(Path directory, String log, String results) {
-    /** By workload. The operations of {@code echo} name their check, which {@code --model} does not offer. */
+    /**
+     * The model of each workload. The operations of {@code echo} name their check, which {@code --model} does not
+     * offer.
+     */
     private static final Map<String, String> MODELS = Map.of(
             "unique-ids", "unique-ids",
             "broadcast", "set-full",
@@ -43,10 +46,10 @@ record MaelstromRun(Path directory, String log, String results) {
             "txn-list-append", "list-append",
             "txn-rw-register", "rw-register");
 
-    /** These would take the last reads of a run that was cut short for its final reads. */
+    /** The models that would take the last reads of a run that was cut short for its final reads. */
     private static final List<String> EVENTUAL = List.of("set-full", "counter-final", "kafka");
 
-    /** Null unless the file is the history of such a run. */
+    /** Returns the Maelstrom run whose history the file is, or null if it is the history of no such run. */
     static @Nullable MaelstromRun of(Path file) throws IOException {
         if (!String.valueOf(file.getFileName()).matches("history\\.(edn|txt)(\\.gz)?|jepsen\\.log")
                 || Files.exists(file.resolveSibling("run.json"))) {
@@ -63,7 +66,7 @@ record MaelstromRun(Path directory, String log, String results) {
         return isMaelstroms ? run : null;
     }
 
-    /** Null if the operations must tell. */
+    /** Returns the name of the run's model, or null if it must be found from the operations. */
     private @Nullable String model() {
         String logged = entry(log, "workload", ":([\\w-]+)");
         Path parent = directory.getParent();
@@ -76,13 +79,16 @@ record MaelstromRun(Path directory, String log, String results) {
                 : results.contains(":final-reads") ? "counter-final" : null;
     }
 
-    /** The first group of a value at the top level of a pretty-printed map; empty if there is none. */
+    /**
+     * Returns the first group of a value at the top level of a pretty-printed map. The result is empty if there is
+     * none.
+     */
     private static String entry(String text, String key, String value) {
         Matcher entry = Pattern.compile("(?m)^[{ ]:" + key + "\\s+" + value).matcher(text);
         return entry.find() ? entry.group(1) : "";
     }
 
-    /** Options that choose another check take precedence. */
+    /** Checks the history as Maelstrom did. Options that choose another check take precedence. */
     JudgedHistory judge(HistoryJudge usual, Path file) throws IOException {
         String model = model();
         ReadOptions reading = "kv".equals(model) && usual.reading().keys() == ReadOptions.Keys.NONE
@@ -151,7 +157,10 @@ record MaelstromRun(Path directory, String log, String results) {
                 notes);
     }
 
-    /** Maelstrom's checkers {@code availability} and {@code stats}; empty if they have nothing to report. */
+    /**
+     * Returns the results of Maelstrom's checkers {@code availability} and {@code stats}. The result is empty if they
+     * have nothing to report.
+     */
     private Stream<CheckResult> served(History history) {
         String target = entry(log, "availability", "(:total|\\d+(?:\\.\\d+)?)[\\s,}]");
         // The results do not have the target, but a run that missed any target has missed total availability.

@@ -41,7 +41,7 @@ record MeasuresText(PrintWriter out) {
         line("failed, yet seen", number(losses.failedButSeen()), losses.failedEvidence());
     }
 
-    /** The indexes of the operations that the measures name. */
+    /** Returns the indexes of the operations that the measures name. */
     static Stream<Integer> cited(@Nullable ModeConsistency measured) {
         if (measured == null) {
             return Stream.empty();
@@ -115,7 +115,7 @@ record MeasuresText(PrintWriter out) {
         };
     }
 
-    /** A time for people; {@code infinite} if nothing is enough. */
+    /** Returns a time as text, which is {@code infinite} if no time is enough. */
     private static String time(long nanos) {
         return nanos == Relaxation.INFINITE ? "infinite" : Phrases.duration(nanos);
     }

@@ -124,7 +124,7 @@ record ModelJudge(
         return notes;
     }
 
-    /** Whether the first reads all returned pairs, as those of Jepsen's independent workloads do. */
+    /** Returns whether the first reads all returned pairs, as those of Jepsen's independent workloads do. */
     private static boolean looksIndependent(History history) {
         int[] reads = IntStream.range(0, history.size())
                 .filter(op -> history.f(op).equals(Operation.READ) && history.outcome(op) == Outcome.OK)
@@ -170,12 +170,17 @@ record ModelJudge(
         return judged(named, found, history, expected, verdict.nanos(), measures);
     }
 
-    /** A run of ours recorded its history itself, so that has no other reading. */
+    /**
+     * Returns the options of the check. A Minos run recorded its history itself, so that history has no other reading.
+     */
     private CheckOptions options() {
         return run == null ? asked.options() : asked.options().ignoring(Doubt.Kind.ofReading());
     }
 
-    /** Only the command knows that the verdict is about one read mode, and whether the unit of time was stated. */
+    /**
+     * Returns the result with the doubts that the command raises itself. Only the command knows that the verdict is
+     * about one read mode, and whether the unit of time was stated.
+     */
     private CheckResult withOwnDoubts(
             CheckResult decided, History history, @Nullable String named, CheckOptions fitting) {
         CheckResult result = decided;
@@ -213,7 +218,7 @@ record ModelJudge(
                 : Linearizability.result(history, fitting, keysDone);
     }
 
-    /** Without an expectation, a violation fails the check. */
+    /** Returns the result of one mode. Without an expectation, a violation fails the check. */
     private JudgedMode judged(
             @Nullable String named,
             Found found,

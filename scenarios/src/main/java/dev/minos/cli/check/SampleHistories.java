@@ -102,7 +102,10 @@ public final class SampleHistories {
         return directory;
     }
 
-    /** Does the same with random operations on a few values, whose violations need the rarer explanations. */
+    /**
+     * Writes a history of random operations on a few values, whose violations need the rarer explanations, and returns
+     * the directory.
+     */
     public static Path writeRandomTo(Path directory) throws IOException {
         Files.createDirectories(directory);
         Random random = new Random(1);

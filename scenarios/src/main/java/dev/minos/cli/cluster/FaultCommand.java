@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code minos fault}. */
+/** The command {@code minos fault}. */
 @Command(
         name = "fault",
         mixinStandardHelpOptions = true,
@@ -79,7 +79,7 @@ public final class FaultCommand implements Callable<Integer> {
         }
     }
 
-    /** A mistake is told before a cluster is looked for. */
+    /** Refuses an invalid fault, so that the mistake is reported before the command looks for a cluster. */
     private static void check(String line) {
         String problem = FaultLineCheck.problem(line);
         if (problem != null) {

@@ -28,7 +28,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code minos cluster up}. */
+/** The command {@code minos cluster up}. */
 @Command(
         name = "up",
         sortOptions = false,
@@ -105,7 +105,7 @@ public final class UpCommand extends Subcommand {
         if (slowMotion) {
             options.put("election-timeout", SLOW_ELECTIONS);
         }
-        // So that faults which know of Raft can be had by hand, too; their door is on loopback, as the nodes are.
+        // Failpoints let the user inject Raft-specific faults by hand too. They listen on loopback, as the nodes do.
         options.put("failpoints", "true");
         options.putAll(nodeOptions);
         Set<Need> needs = clocks ? Set.of(Need.CLOCK) : Set.of();
@@ -137,7 +137,10 @@ public final class UpCommand extends Subcommand {
         return words;
     }
 
-    /** When a signal ends this process there is nobody left to tell. */
+    /**
+     * Closes the cluster and only prints a failure, because no caller is left to handle it when a signal ends this
+     * process.
+     */
     private static void closeQuietly(LocalCluster cluster) {
         try {
             cluster.close();
@@ -205,7 +208,10 @@ public final class UpCommand extends Subcommand {
         return ExitCode.AS_EXPECTED;
     }
 
-    /** From the JVM and not from the system, which forgets the arguments of a process when they are long. */
+    /**
+     * Returns the command line of this process. It comes from the JVM and not from the operating system, which forgets
+     * long arguments.
+     */
     private List<String> thisCommand() {
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

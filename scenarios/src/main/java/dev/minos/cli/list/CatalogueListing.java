@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 public final class CatalogueListing {
     private CatalogueListing() {}
 
-    /** A line for each suite, and the scenarios of the first one, which is the default. */
+    /** Prints a line for each suite, and the scenarios of the first one, which is the default. */
     public static void overview(PrintWriter out) {
         List<Suite> suites = Catalogue.suites();
         out.println("Suites (minos run SUITE):");

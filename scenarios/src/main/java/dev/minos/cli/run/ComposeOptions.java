@@ -48,7 +48,7 @@ public final class ComposeOptions {
 
     private @Nullable Roles roles;
 
-    /** Whether the options name a project. Throws if they are unusable. */
+    /** Returns whether the options name a project, and throws if they are unusable. */
     public boolean isGiven() {
         return Places.namesProject(files, nodes);
     }
@@ -57,7 +57,10 @@ public final class ComposeOptions {
         return new ComposeChoice(files, nodes, allowsPrivileged);
     }
 
-    /** The value of {@code --system}, or without it the project's system; empty for an unknown store. */
+    /**
+     * Returns the value of {@code --system}, or without it the project's system. The result is empty for an unknown
+     * store.
+     */
     private String recognized(String given) throws IOException {
         if (!isGiven() || command.commandLine().getParseResult().hasMatchedOption("--system")) {
             return given;
@@ -66,7 +69,10 @@ public final class ComposeOptions {
         return roles.system(nodes);
     }
 
-    /** An image can hide that it runs Minos' own nodes, so an unknown store is taken for those. */
+    /**
+     * Returns the system to run. An image can hide that it runs Minos' own nodes, so an unknown store is taken for
+     * those.
+     */
     public String systemOrOwn(String given) throws IOException {
         String found = recognized(given);
         if (isGiven() && found.isEmpty()) {
@@ -79,7 +85,7 @@ public final class ComposeOptions {
         return found;
     }
 
-    /** An unknown store gets a draft and an error. */
+    /** Returns the system to run. For an unknown store, it writes a draft of a system file and throws. */
     public String system(String given) throws IOException {
         String found = recognized(given);
         if (!isGiven() || !found.isEmpty()) {

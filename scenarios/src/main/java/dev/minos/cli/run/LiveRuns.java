@@ -24,8 +24,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The runs of a command as its live page shows them; {@code live.js} says what the JSON means. Safe for use by many
- * threads.
+ * The runs of a command as its live page shows them; {@code live.js} says what the JSON means. The class is
+ * thread-safe.
  */
 final class LiveRuns implements LiveServer.Source {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -35,7 +35,7 @@ final class LiveRuns implements LiveServer.Source {
     private final MaskedFiles masked;
     private final List<RunResult> results = new CopyOnWriteArrayList<>();
     private volatile @Nullable RunView view;
-    /** Of the scenario that has ended last; empty while one goes on. */
+    /** The results of the scenario that has ended last; empty while one goes on. */
     private volatile Map<String, ModeResult> judged = Map.of();
 
     private volatile Runnable stop = () -> {};
@@ -58,12 +58,12 @@ final class LiveRuns implements LiveServer.Source {
         this.masked = new MaskedFiles(secrets);
     }
 
-    /** What the stop button does, from now on. */
+    /** Sets what the stop button does from now on. */
     void stopsBy(Runnable other) {
         stop = other;
     }
 
-    /** The next scenario is about to start. */
+    /** Records that the next scenario is about to start. */
     void began(RunView next) {
         judged = Map.of();
         view = next;
@@ -76,7 +76,7 @@ final class LiveRuns implements LiveServer.Source {
         judged = last;
     }
 
-    /** All scenarios have ended. */
+    /** Records that all scenarios have ended. */
     void over() {
         over = true;
     }
@@ -232,7 +232,10 @@ final class LiveRuns implements LiveServer.Source {
         return reason == null ? result.size().operations() + " operations" : reason;
     }
 
-    /** What is to be shown may yet come; what is forbidden has happened once it is seen. */
+    /**
+     * Writes the verdict of a mode while its scenario runs. An expected violation may yet come, but a forbidden one
+     * counts as soon as it is seen.
+     */
     private static void meanwhile(ObjectNode json, Expectation expectation, @Nullable OnlineVerdict verdict) {
         if (verdict == null || verdict.operations() == 0) {
             json.put("verdict", "unknown").put("met", true).put("sentence", "no verdict yet");

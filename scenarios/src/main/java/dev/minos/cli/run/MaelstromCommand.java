@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code minos maelstrom}. */
+/** The command {@code minos maelstrom}. */
 @Command(
         name = "maelstrom",
         description = "Test an unchanged Maelstrom node program, such as your own Raft, with Maelstrom's options.",
@@ -103,7 +103,7 @@ public final class MaelstromCommand extends Subcommand {
         return code;
     }
 
-    /** Maelstrom's own subcommand comes before its options. */
+    /** Returns the arguments of the program, without Maelstrom's own subcommand, which comes before its options. */
     private List<String> arguments() {
         List<String> typed = spec.commandLine().getParseResult().originalArgs();
         String first =
@@ -117,7 +117,10 @@ public final class MaelstromCommand extends Subcommand {
         return first.equals("test") ? words.subList(1, words.size()) : words;
     }
 
-    /** Links are resolved as in Maelstrom, so that a script finds the files beside it. */
+    /**
+     * Returns the node program that the options name. Links are resolved as in Maelstrom, so that a script finds the
+     * files beside it.
+     */
     public static NodeProgram program(@Nullable Path bin, List<String> arguments, MaelstromFlags flags, Trace trace)
             throws IOException {
         if (bin == null) {

@@ -32,7 +32,7 @@ record RecordedFailure(RecordedRun run, @Nullable Path finding) {
         if (!isFile && !Files.isDirectory(named)) {
             throw new UsageException("There is no run " + named + ".");
         }
-        // It may be runs/latest, which is about to move.
+        // The path may be runs/latest, which is about to move.
         Path directory = isFile ? named.toRealPath().resolveSibling("") : named.toRealPath();
         Path finding = isFile ? named.toRealPath() : directory.resolve(Reproduction.FILE);
         List<Path> runs = Replay.isRun(directory) ? List.of(directory) : runsIn(directory);
@@ -48,7 +48,10 @@ record RecordedFailure(RecordedRun run, @Nullable Path finding) {
         return new RecordedFailure(run, Files.exists(finding) ? finding : null);
     }
 
-    /** Beside the result of {@code shrink} are its replays, of which some have failed in another way. */
+    /**
+     * Returns a replay that shows the finding's symptom, or else the first. Beside the result of {@code shrink} are its
+     * replays, of which some have failed in another way.
+     */
     private static Path withSymptom(List<Path> replays, Path finding) throws IOException {
         String symptom = ScenarioFile.readRecorded(finding).symptom();
         for (Path replay : replays) {

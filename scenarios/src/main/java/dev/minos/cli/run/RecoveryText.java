@@ -15,7 +15,7 @@ final class RecoveryText {
     private RecoveryText() {}
 
     /**
-     * Empty when nothing was broken.
+     * Returns the line, which is empty when nothing was broken.
      *
      * @param endNanos when the clients stopped
      */
@@ -54,7 +54,10 @@ final class RecoveryText {
         return "; " + end + " too soon to measure recovery from '" + fault(window) + "'";
     }
 
-    /** How long the clients ran without any fault after this one; negative if another was still active. */
+    /**
+     * Returns how long the clients ran without any fault after this one, or a negative number if another was still
+     * active.
+     */
     private static long calmNanos(Window healed, List<Window> windows, long endNanos) {
         return windows.stream()
                         .filter(other -> other.toNanos() > healed.toNanos())

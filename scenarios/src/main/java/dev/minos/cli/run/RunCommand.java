@@ -35,7 +35,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code minos run}. */
+/** The command {@code minos run}. */
 @Command(
         name = "run",
         description = "Run scenarios against a real cluster and check what the clients observed.",

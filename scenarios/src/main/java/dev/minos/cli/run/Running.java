@@ -44,7 +44,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Runs scenarios for a command: says what goes on, and at the end what it means. Belongs to one thread. */
+/** Runs scenarios for a command: says what goes on, and at the end what it means. An instance belongs to one thread. */
 final class Running {
     private static final long LONGEST_HISTORY = 100 << 20;
     private static final int MAX_UNEXPLAINED = 5;
@@ -107,12 +107,15 @@ final class Running {
         engine = Engine.BOTH;
     }
 
-    /** What came of each scenario; the matrix and the page have been written. */
+    /** Runs a suite, writes the matrix and the page, and returns the result of each scenario. */
     List<RunResult> perform(Suite suite) throws IOException, InterruptedException {
         return perform(suite, clusters(null));
     }
 
-    /** The same, but a system file is checked against the first cluster before any client starts. */
+    /**
+     * Runs a suite like {@link #perform(Suite)}, but checks a system file against the first cluster before any client
+     * starts.
+     */
     List<RunResult> performAfterPreflight(Suite suite) throws IOException, InterruptedException {
         return perform(suite, clusters(this::warn));
     }
@@ -149,7 +152,7 @@ final class Running {
         return perform(suite, setup, directory);
     }
 
-    /** With a page that follows them, the runs and their results are the same as without. */
+    /** Runs a suite in a directory. A live page that follows the runs changes neither them nor their results. */
     private List<RunResult> perform(Suite suite, ScenarioRun.Setup setup, RunDirectory directory)
             throws IOException, InterruptedException {
         boolean isWatched = style.livePort() >= 0;
@@ -191,7 +194,10 @@ final class Running {
                 .exitCode();
     }
 
-    /** Null where there is none, which is told: the verdict stands without it. */
+    /**
+     * Writes the report and returns its path. If there is no report, it prints why and returns null, since the verdict
+     * stands without it.
+     */
     private @Nullable Path page(Suite suite, RunDirectory directory) throws IOException {
         boolean tooLong =
                 suite.scenarios().stream().anyMatch(one -> one.timing().endless())
@@ -211,7 +217,7 @@ final class Running {
         }
     }
 
-    /** The page of the runs; null where there is none. */
+    /** Prints the summary of the runs and returns their page, or null if there is none. */
     private @Nullable Path conclude(Suite suite, List<RunResult> results, RunDirectory directory) throws IOException {
         terminal.println();
         List<RunResult> begun = results.stream()
@@ -250,7 +256,10 @@ final class Running {
         return page;
     }
 
-    /** The scenarios that an interrupted suite leaves out get no directory of their own. */
+    /**
+     * Returns whether a scenario was started. The scenarios that an interrupted suite leaves out get no directory of
+     * their own.
+     */
     private static boolean wasRun(RunResult result, Suite suite, RunDirectory directory) {
         return isOne(suite) || !result.directory().equals(directory.path());
     }
@@ -283,7 +292,10 @@ final class Running {
         terminal.flush();
     }
 
-    /** Also beside an anomaly, without what the verdict says. A signal ends the nodes, too, and is no failure. */
+    /**
+     * Prints the failure of a node program, also beside an anomaly, without what the verdict says already. A signal
+     * ends the nodes too, and is no failure.
+     */
     private void tellNodeFailure(RunResult result) {
         Path file = new RunDirectory(result.directory()).nodes().resolve(NodeProgram.FAILURE_FILE);
         try {
@@ -299,7 +311,10 @@ final class Running {
         }
     }
 
-    /** The errors of a store that has failed are its symptoms, so no rule is suggested for them. */
+    /**
+     * Prints the responses that nothing explains. The errors of a store that has failed are its symptoms, so no rule is
+     * suggested for them.
+     */
     private void tellUnexplained(RunResult result) {
         List<UnexplainedResponses> unexplained = result.verdict().recorded().unexplained();
         long count = unexplained.stream().mapToLong(UnexplainedResponses::count).sum();
@@ -319,7 +334,7 @@ final class Running {
         }
     }
 
-    /** Whether one scenario was asked for, and not a suite that happens to have one. */
+    /** Returns whether one scenario was asked for, and not a suite that happens to have one. */
     private static boolean isOne(Suite suite) {
         return suite.scenarios().size() == 1
                 && suite.skipped().isEmpty()

@@ -38,7 +38,7 @@ final class MaelstromSearch {
         this.task = settings.task();
     }
 
-    /** The user's options override these. */
+    /** Returns Maelstrom's flags with these defaults, which the user's options override. */
     MaelstromFlags flags(List<String> defaults) {
         MaelstromFlags flags = new MaelstromFlags();
         List<String> words = new ArrayList<>(defaults);
@@ -80,8 +80,9 @@ final class MaelstromSearch {
     }
 
     /**
-     * Programs time their own retries and errors for clients that wait a second, so only some episodes have less, and only
-     * to keep sending during a failover. As in Maelstrom, a request has time for ten messages, up to 10 s.
+     * Draws the clients' timeout. Programs time their own retries and errors for clients that wait a second, so only
+     * some episodes have less, and only to keep sending during a failover. As in Maelstrom, a request has time for ten
+     * messages, up to 10 s.
      */
     private static Duration timeout(MaelstromOptions episode, long failover, Choices choices) {
         long drawn = Workloads.timeout(failover, choices).toMillis();
@@ -90,7 +91,10 @@ final class MaelstromSearch {
         return Duration.ofMillis(Math.max(drawn, Math.min(10_000, least)));
     }
 
-    /** Races need requests that overlap. A set grows with the rate, until a correct program cannot keep up. */
+    /**
+     * Draws the rate of requests. Races need requests that overlap. A set grows with the rate, until a correct program
+     * cannot keep up.
+     */
     private long rate(Choices choices) {
         return switch (task) {
             case BROADCAST, G_SET -> choices.between(60, 150);

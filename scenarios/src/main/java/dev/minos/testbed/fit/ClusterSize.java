@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 public final class ClusterSize {
     private ClusterSize() {}
 
-    /** The scenario on so many nodes, without the faults that need more. */
+    /** Returns the scenario on so many nodes, without the faults that need more. */
     public static Scenario of(Scenario scenario, int nodes, Consumer<String> leftOut) {
         if (scenario.nodes() != nodes) {
             leftOut.accept("its cluster size of " + scenario.nodes() + " (the system has 'nodes: " + nodes + "')");
@@ -24,7 +24,10 @@ public final class ClusterSize {
                 leftOut);
     }
 
-    /** A single node is the leader, whether it says so or not. */
+    /**
+     * Returns the line with the only node in place of the leader. A single node is the leader, whether it says so or
+     * not.
+     */
     private static String aimedAtTheOnlyNode(String line) {
         Fault fault = Fault.parse(line);
         return needsPeers(fault) || !Targets.dependOnALeader(fault)

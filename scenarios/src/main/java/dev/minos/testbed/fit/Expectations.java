@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  */
 public record Expectations(
         ModeMapping mapping, boolean knowsViolations, boolean hasSafeLease, Consumer<String> leftOut) {
-    /** What is expected of the modes of the adapted workload, by the system's names. */
+    /** Returns what is expected of the modes of the adapted workload, by the system's names. */
     public static Map<String, Expectation> of(
             Fitting system, ModeMapping mapping, Workload workload, Set<String> leftOut) {
         Scenario scenario = mapping.scenario();
@@ -60,7 +60,10 @@ public record Expectations(
         return expectations;
     }
 
-    /** A run that stops at a violation also stops at one of a mode that is strict only by its claim. */
+    /**
+     * Returns the modes whose violation stops the run. A run that stops at a violation also stops at one of a mode that
+     * is strict only by its claim.
+     */
     public static Set<String> stopAt(ModeMapping mapping, Map<String, Expectation> expectations) {
         Set<String> written = mapping.scenario().stopAt();
         Set<String> stopAt = new HashSet<>();
@@ -130,7 +133,10 @@ public record Expectations(
         return Expectation.ANY;
     }
 
-    /** The modes that the scenario required something of are missing; those that claim as much take their place. */
+    /**
+     * Makes modes strict by their claims. The modes that the scenario required something of are missing, so those that
+     * claim as much take their place.
+     */
     private void holdToClaims(Map<String, Expectation> decided) {
         List<ReadMode> modes = mapping.modes();
         for (ReadMode mode : modes) {

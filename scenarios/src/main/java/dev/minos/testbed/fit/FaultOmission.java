@@ -17,7 +17,7 @@ public final class FaultOmission {
     private FaultOmission() {}
 
     /**
-     * A step that loses all its faults is dropped.
+     * Returns the scenario without its impossible faults. A step that loses all its faults is dropped.
      *
      * @param rewrite applied to each line first
      * @param leftOut gets each omitted line, quoted
@@ -36,7 +36,7 @@ public final class FaultOmission {
             List<String> faults =
                     step.faults().stream().filter(stays).map(rewrite).toList();
             if (!faults.isEmpty() || step.faults().isEmpty()) {
-                // The omitted fault may be the one that causes them.
+                // The omitted fault may be the one that causes the step's conditions.
                 List<Condition> reach = faults.size() == step.faults().size() ? step.reach() : List.of();
                 schedule.add(
                         new Step(step.before(), faults, step.hold(), step.drawn(), step.until(), step.on(), reach));

@@ -20,7 +20,7 @@ public final class FaultSupport {
 
     private FaultSupport() {}
 
-    /** The traits, with the restriction that follows from the log rules. */
+    /** Returns the traits, with the restriction that follows from the log rules. */
     public static StoreTraits restricted(StoreTraits traits, LogRules log) {
         Set<Capability> all = new HashSet<>(traits.capabilities());
         if (all.contains(Capability.SNAPSHOT_LOG) && !SnapshotReceipts.areShownBy(log.snapshots())) {
@@ -29,7 +29,10 @@ public final class FaultSupport {
         return traits.with(all);
     }
 
-    /** Why a system with these capabilities cannot have a fault, as the rest of a sentence about it; null if it can. */
+    /**
+     * Returns why a system with these capabilities cannot have a fault, as the rest of a sentence about it, or null if
+     * it can.
+     */
     public static @Nullable String obstacle(Fault fault, Set<Capability> capabilities) {
         Capability needed = needed(fault);
         if (needed != null && !capabilities.contains(needed)) {

@@ -19,7 +19,10 @@ public final class Leaderless {
 
     private Leaderless() {}
 
-    /** What was aimed at the leader strikes each node in turn, and what was aimed at a follower strikes any. */
+    /**
+     * Returns the scenario with other targets. What was aimed at the leader strikes each node in turn, and what was
+     * aimed at a follower strikes any.
+     */
     public static Scenario of(Scenario scenario, Consumer<String> leftOut) {
         Scenario aimed = FaultOmission.of(scenario, Leaderless::aimed, fault -> true, leftOut);
         if (aimed.faults().equals(scenario.faults())) {
@@ -37,7 +40,7 @@ public final class Leaderless {
                             scenario.schedule().contains(step) || step.reach().isEmpty() || seen.add(step.faults()))
                     .toList();
             if (aimed.until() != null) {
-                // Its time is only the limit of a wait for a stale read.
+                // The scenario's time is only the limit of a wait for a stale read.
                 draft.schedule =
                         draft.schedule.stream().map(Leaderless::shortened).toList();
                 Duration once = draft.schedule.stream().map(Step::length).reduce(Duration.ZERO, Duration::plus);

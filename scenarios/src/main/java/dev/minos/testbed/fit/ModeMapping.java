@@ -22,7 +22,7 @@ import java.util.Set;
  * @param isBuiltIn whether every word means a role, even if the system has a mode of that name
  */
 public record ModeMapping(Scenario scenario, List<ReadMode> modes, boolean isBuiltIn) {
-    /** A scenario's expectations with each role word replaced by the standard name for that role. */
+    /** Returns a scenario's expectations with each role word replaced by the standard name for that role. */
     public static Map<String, Expectation> standardExpectations(Scenario scenario) {
         ModeMapping mapping = new ModeMapping(scenario, ReadMode.STANDARD, false);
         Map<String, Expectation> expectations = new LinkedHashMap<>();
@@ -39,7 +39,10 @@ public record ModeMapping(Scenario scenario, List<ReadMode> modes, boolean isBui
         return scenario.workload().withModesRenamed(mapping::name).levels();
     }
 
-    /** Empty if the system has no such mode, and for a guarantee of the workload's own. */
+    /**
+     * Returns the system's mode for a word. The result is empty if the system has no such mode, and for a guarantee of
+     * the workload's own.
+     */
     public Optional<ReadMode> mode(String word) {
         if (isOfWorkload(word)) {
             return Optional.empty();
@@ -49,12 +52,14 @@ public record ModeMapping(Scenario scenario, List<ReadMode> modes, boolean isBui
                 : ReadMode.resolve(modes, word);
     }
 
-    /** The system's name for a word; the word itself if it means none of its modes. */
+    /** Returns the system's name for a word, or the word itself if it means none of the system's modes. */
     public String name(String word) {
         return mode(word).map(ReadMode::name).orElse(word);
     }
 
-    /** Whether the word means something for this system: one of its modes, or a guarantee of the workload's own. */
+    /**
+     * Returns whether the word means something for this system: one of its modes, or a guarantee of the workload's own.
+     */
     public boolean applies(String word) {
         return isOfWorkload(word) || mode(word).isPresent();
     }
@@ -63,15 +68,17 @@ public record ModeMapping(Scenario scenario, List<ReadMode> modes, boolean isBui
         return scenario.workload().kind().promises().contains(word);
     }
 
-    /** Whether the word stands for a role, so that the scenario's author did not know the mode that it means. */
+    /**
+     * Returns whether the word stands for a role, so that the scenario's author did not know the mode that it means.
+     */
     boolean isRole(String word) {
         return isBuiltIn || ReadMode.named(modes, word).isEmpty();
     }
 
     /**
-     * The declared modes that a scenario written for any system should read in, although none of its words means them:
-     * those that claim linearizability, read-after-write or an isolation level that it checks, and the rest if it compares modes and has no
-     * word for them.
+     * Returns the declared modes that a scenario written for any system should read in, although none of its words
+     * means them: those that claim linearizability, read-after-write or an isolation level that it checks, and the rest
+     * if it compares modes and has no word for them.
      */
     public List<ReadMode> unnamed() {
         Set<String> words = scenario.workload().readModes();
@@ -89,7 +96,10 @@ public record ModeMapping(Scenario scenario, List<ReadMode> modes, boolean isBui
         return unnamed;
     }
 
-    /** A closed loop is there to saturate the store, so it does not share it with weaker isolation levels. */
+    /**
+     * Returns whether the scenario can check the guarantee that a mode claims. A closed loop is there to saturate the
+     * store, so it does not share it with weaker isolation levels.
+     */
     private boolean isChecked(ReadMode mode) {
         return mode.guarantee().impliesLinearizability()
                 || (mode.guarantee() == Guarantee.READ_AFTER_WRITE && !isOfTransactions())
@@ -107,7 +117,10 @@ public record ModeMapping(Scenario scenario, List<ReadMode> modes, boolean isBui
                 && ReadMode.withRole(modes, mode.role()).equals(Optional.of(mode));
     }
 
-    /** Clients for an {@link #unnamed} mode, like the scenario's first readers. They wait for no other mode's reads. */
+    /**
+     * Returns clients for an {@link #unnamed} mode, like the scenario's first readers. They wait for no other mode's
+     * reads.
+     */
     public ClientGroup readers(ReadMode mode) {
         ClientGroup model = firstReader().orElseThrow();
         OperationKind read = model.mix().keySet().stream()

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The file in which the user's cluster announces itself and its address to other terminals:
  * {@code ~/.minos/cluster.json}. Only the user can read it, because it holds the secret that authorizes faults. Any
- * thread.
+ * thread may use an instance.
  */
 public final class StateFile {
     /** The directory in place of {@code ~/.minos}. */
@@ -93,19 +93,22 @@ public final class StateFile {
         TEMPORARY
     }
 
-    /** The state file of a cluster that only its starter should find. */
+    /** Returns the state file of a cluster that only its starter should find. */
     public static StateFile in(Path directory) {
         return new StateFile(directory);
     }
 
-    /** The state file of the user who runs this process. */
+    /** Returns the state file of the user who runs this process. */
     public static StateFile ofUser() {
         String home = System.getenv(HOME);
         return new StateFile(
                 home != null && !home.isBlank() ? Path.of(home) : userHome().resolve(".minos"));
     }
 
-    /** Java's {@code user.home} comes from the password file, so it ignores {@code HOME} and is "?" in many containers. */
+    /**
+     * Returns the user's home directory. Java's {@code user.home} comes from the password file, so it ignores
+     * {@code HOME} and is "?" in many containers.
+     */
     private static Path userHome() {
         String variable = System.getenv("HOME");
         return Path.of(variable == null || variable.isBlank() ? System.getProperty("user.home") : variable);
@@ -115,7 +118,7 @@ public final class StateFile {
         return directory.resolve("cluster.json");
     }
 
-    /** Where a cluster in the background writes its terminal output. */
+    /** Returns where a cluster in the background writes its terminal output. */
     public Path log() {
         return directory.resolve("cluster.log");
     }
@@ -129,7 +132,7 @@ public final class StateFile {
         return directory.resolve("clusters");
     }
 
-    /** What has become of the data of a cluster that has stopped. The user's own directory gets no commands. */
+    /** Returns what has become of the data of a cluster that has stopped. The user's own directory gets no commands. */
     public List<String> describeData(Path data, int nodes) throws IOException {
         if (!Files.exists(data)) {
             return List.of("Its temporary data was deleted.");
@@ -176,12 +179,12 @@ public final class StateFile {
         return lines;
     }
 
-    /** The cluster that runs, if one does. */
+    /** Returns the cluster that runs, if one does. */
     public Optional<State> read() throws IOException {
         return Optional.ofNullable(parsed()).filter(State::isAlive);
     }
 
-    /** The state left behind by a cluster that exited without cleaning up. */
+    /** Returns the state left behind by a cluster that exited without cleaning up. */
     Optional<State> left() throws IOException {
         return Optional.ofNullable(parsed());
     }
@@ -213,7 +216,10 @@ public final class StateFile {
         }
     }
 
-    /** Objects and their scalars as text. An {@code ObjectMapper} would double the time of {@code minos kv get}. */
+    /**
+     * Parses objects, with their scalars as text. An {@code ObjectMapper} would double the time of
+     * {@code minos kv get}.
+     */
     private static JsonNode tree(JsonParser parser) throws IOException {
         if (!parser.isExpectedStartObjectToken()) {
             return new TextNode(parser.skipChildren().getValueAsString(""));
@@ -256,7 +262,7 @@ public final class StateFile {
                     return channel;
                 }
             } catch (OverlappingFileLockException sameProcess) {
-                // As if it were another one.
+                // A lock that this process holds counts like that of another process.
             }
             LockSupport.parkNanos(20_000_000);
         } while (System.nanoTime() < deadline);
@@ -264,7 +270,7 @@ public final class StateFile {
         return null;
     }
 
-    /** Whether some process owns the cluster, even if its address is not, or no longer, published. */
+    /** Returns whether some process owns the cluster, even if its address is not, or no longer, published. */
     public boolean isClaimed() throws IOException {
         if (!Files.exists(lockFile())) {
             return false;

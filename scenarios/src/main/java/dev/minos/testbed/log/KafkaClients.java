@@ -47,7 +47,10 @@ public final class KafkaClients implements WorkloadClients {
         return client;
     }
 
-    /** All nodes are polled at once, so that one which does not respond takes no time from the others. */
+    /**
+     * Makes the final polls. All nodes are polled at once, so that one which does not respond takes no time from the
+     * others.
+     */
     @Override
     public List<String> finish(ClientSession session) throws InterruptedException {
         long deadline = System.nanoTime() + FINAL_POLLS.toNanos();

@@ -42,7 +42,7 @@ final class Calls {
         return reply;
     }
 
-    /** False if the request was not sent, or its node was killed, paused or had crashed. */
+    /** Returns false if the request was not sent, or its node was killed, paused or had crashed. */
     static boolean couldBeServed(History history, int operation) {
         String error = Objects.requireNonNullElse(history.error(operation), "");
         return history.ended(operation) != History.NEVER && !error.startsWith(Sends.NOT_SENT) && !error.equals(STOPPED);

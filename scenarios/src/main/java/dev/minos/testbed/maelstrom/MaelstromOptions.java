@@ -30,7 +30,7 @@ public record MaelstromOptions(
     /** A run needs ten successes of each kind to pass, and some of them while a fault is active. */
     private static final int ENOUGH_WRITES = 15;
 
-    /** For those, it may take this much longer. */
+    /** The time by which a step may be extended to get enough writes. */
     private static final Duration EXTENSION = Duration.ofSeconds(15);
 
     /** Twice the bound of other scenarios: course projects have election timeouts of several seconds. */
@@ -62,7 +62,7 @@ public record MaelstromOptions(
         return new MaelstromOptions(settings.with(ending), nodes, clients, keys, latency, time, nemesis);
     }
 
-    /** Only a store must serve during a fault. */
+    /** Returns the time within which the program must serve again. Only a store must serve during a fault. */
     private Duration recoverWithin(Duration length) {
         Duration bound = longer(RECOVER_WITHIN, timeFor(30));
         return isStore() ? bound : bound.plus(length);
@@ -72,14 +72,17 @@ public record MaelstromOptions(
         return settings.task().protocol() == null;
     }
 
-    /** Maelstrom's, but at most 10 s: clients must stop in time. */
+    /** Returns Maelstrom's timeout of a request, but at most 10 s, because clients must stop in time. */
     private Duration timeout() {
         return settings.task() == Task.LIN_KV
                 ? shorter(longer(Duration.ofSeconds(1), latency.multipliedBy(10)), Duration.ofSeconds(10))
                 : Duration.ofSeconds(5);
     }
 
-    /** With two clients a node, one only reads: it goes on while the other waits for a write that cannot commit. */
+    /**
+     * Returns the groups of clients. With two clients a node, one only reads: it goes on while the other waits for a
+     * write that cannot commit.
+     */
     private List<ClientGroup> groups() {
         Protocol protocol = settings.task().protocol();
         if (protocol != null) {
@@ -99,7 +102,10 @@ public record MaelstromOptions(
                         new ClientGroup(clients / 2, 0, Map.of(read, 1)));
     }
 
-    /** One fault at a time, the kinds in turn. A short run has shorter intervals, so that it has a fault at all. */
+    /**
+     * Returns a schedule with one fault at a time, the kinds in turn. A short run has shorter intervals, so that it has
+     * a fault at all.
+     */
     private List<Step> schedule(Random random) {
         List<FaultKind> kinds = new ArrayList<>(nemesis.kinds());
         kinds.removeIf(kind -> kind.faults(nodes).isEmpty());
@@ -133,7 +139,7 @@ public record MaelstromOptions(
             steps.add(0, new Step(first.before(), List.of(), Duration.ZERO, enough(first.before())));
         }
         if (nodes < 3 && isStore()) {
-            // Their faults leave no majority, so the writes may have to come afterwards.
+            // On so few nodes the faults leave no majority, so the writes may have to come afterwards.
             steps.add(new Step(rest, List.of(), Duration.ZERO, enough(rest)));
         } else if (rest.equals(left)) {
             steps.add(new Step(rest, List.of(), Duration.ZERO));
@@ -141,7 +147,10 @@ public record MaelstromOptions(
         return steps;
     }
 
-    /** A run with many requests for each node gets most of them outside this step. */
+    /**
+     * Returns the writes that a step waits for, or null if the run has no rate. A run with many requests for each node
+     * gets most of them outside this step.
+     */
     private Step.@Nullable Until enough(Duration least) {
         if (settings.rate() == 0) {
             return null;

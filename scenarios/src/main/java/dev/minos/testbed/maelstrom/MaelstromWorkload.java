@@ -45,7 +45,7 @@ public final class MaelstromWorkload implements WorkloadProvider {
         return WorkloadKind.of(new MaelstromWorkload()).with(YamlMap.parse(WORD, yaml));
     }
 
-    /** The read mode of a system that runs this workload. */
+    /** Returns the read mode of a system that runs this workload. */
     public static ReadMode mode(WorkloadKind kind) {
         String level = kind.levels().isEmpty()
                 ? ""
@@ -108,7 +108,7 @@ public final class MaelstromWorkload implements WorkloadProvider {
 
     /** The keys are read at the end, but as in Maelstrom only the isolation levels judge what they hold. */
     private record OnlyRead(WorkloadState state, History history) implements WorkloadState {
-        /** Without any success there is nothing to read back, and the run is unknown. */
+        /** Returns the keys to read back. Without any success there is nothing to read back, and the run is unknown. */
         @Override
         public List<String> keys(String mode) {
             return IntStream.range(0, history.size()).anyMatch(i -> history.outcome(i) == Outcome.OK)
@@ -131,7 +131,7 @@ public final class MaelstromWorkload implements WorkloadProvider {
             return state.unwritten(operation, result);
         }
 
-        /** The followers of a Maelstrom program need not serve. */
+        /** Returns false, because the followers of a Maelstrom program need not serve. */
         @Override
         public boolean isServedByEveryNode() {
             return false;
@@ -148,7 +148,10 @@ public final class MaelstromWorkload implements WorkloadProvider {
         return WorkloadKinds.load().require(name);
     }
 
-    /** Any request says something about availability, whatever it read. */
+    /**
+     * Returns whether the mode is the check of availability. Any request says something about availability, whatever it
+     * read.
+     */
     private static boolean isAvailability(Settings settings, String mode) {
         return settings.availability() > 0 && mode.equals(Availability.NAME);
     }
@@ -164,7 +167,7 @@ public final class MaelstromWorkload implements WorkloadProvider {
                         levels.stream().map(IsolationLevel::text).toList());
     }
 
-    /** A scenario file may leave cas out. */
+    /** Returns whether the history has compare-and-sets and none succeeded. A scenario file may leave cas out. */
     private static boolean noCasSucceeded(History history) {
         List<Outcome> outcomes = IntStream.range(0, history.size())
                 .filter(i -> history.f(i).equals(Operation.CAS))

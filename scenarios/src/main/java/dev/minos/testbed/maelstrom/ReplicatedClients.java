@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The clients of a {@link Replicated} set or counter. Safe for use by many threads. */
+/** The clients of a {@link Replicated} set or counter. The class is thread-safe. */
 final class ReplicatedClients implements WorkloadClients {
     /** What Maelstrom gives the nodes to converge. */
     private static final Duration RECOVERY = Duration.ofSeconds(10);
@@ -42,10 +42,10 @@ final class ReplicatedClients implements WorkloadClients {
     private final AtomicLong adds = new AtomicLong();
     private final AtomicLong reads = new AtomicLong();
 
-    /** By node, the process that was told the topology. */
+    /** For each node, the process that was told the topology. */
     private final Map<String, Long> informed = new ConcurrentHashMap<>();
 
-    /** Of the adds that may have taken effect. */
+    /** The elements of the adds that may have taken effect. */
     private final Set<Long> elements = ConcurrentHashMap.newKeySet();
 
     private final AtomicLong sum = new AtomicLong();
@@ -59,7 +59,7 @@ final class ReplicatedClients implements WorkloadClients {
         this.read = new Rpc(Operation.READ, Map.of(), false, object.value());
     }
 
-    /** Maelstrom aborts a test in which a node does not acknowledge the topology. */
+    /** Sends the topology to every node. Maelstrom aborts a test in which a node does not acknowledge the topology. */
     @Override
     public void setUp(ClientSession session) {
         for (String node : run.system().nodes()) {
@@ -138,13 +138,16 @@ final class ReplicatedClients implements WorkloadClients {
         return reply;
     }
 
-    /** Its counters allow an add to take effect after any error, so programs pass on the errors of a service. */
+    /**
+     * Returns the reply as Maelstrom would count it. Maelstrom's counters allow an add to take effect after any error,
+     * so programs pass on the errors of a service.
+     */
     private Reply asInMaelstrom(Reply reply) {
         String error = reply.error();
         return !object.isSet() && error != null && error.startsWith("error") ? Reply.info(error, reply.node()) : reply;
     }
 
-    /** The reads begin in random order, as in Maelstrom: the set rule judges the last. */
+    /** Makes the final reads. They begin in random order, as in Maelstrom: the set rule judges the last. */
     @Override
     public List<String> finish(ClientSession session) throws InterruptedException {
         awaitRecovery(session);
@@ -175,7 +178,7 @@ final class ReplicatedClients implements WorkloadClients {
         }
     }
 
-    /** Whether nothing is left that could still reach the node. The read is not recorded. */
+    /** Returns whether nothing is left that could still reach the node. The read is not recorded. */
     private boolean hasConverged(ClientSession session) {
         Reply reply = send(session, read);
         return reply.outcome() == Outcome.OK

@@ -134,7 +134,7 @@ public record Settings(
         return levels.stream().map(IsolationLevel::text).toList();
     }
 
-    /** What {@link #read} reads back. */
+    /** Returns the settings in the form that {@link #read} reads. */
     Map<String, String> asText() {
         return Map.of(
                 "task",

@@ -27,7 +27,7 @@ public record Build(String classPath, Path archive, List<String> flags) {
         flags = List.copyOf(flags);
     }
 
-    /** The one that this testbed is part of. Jars come first: an archive of classes covers only jars. */
+    /** Returns the build that this testbed is part of. Jars come first: an archive of classes covers only jars. */
     public static Build own() {
         List<String> entries = new ArrayList<>(jars());
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
@@ -40,7 +40,7 @@ public record Build(String classPath, Path archive, List<String> flags) {
                 List.of());
     }
 
-    /** Those of this process' class path, in order. */
+    /** Returns the jars of this process' class path, in order. */
     public static List<String> jars() {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> entry.endsWith(".jar"))
@@ -48,7 +48,10 @@ public record Build(String classPath, Path archive, List<String> flags) {
                 .toList();
     }
 
-    /** A node runs in its own directory, where a relative path would mean another place. */
+    /**
+     * Returns an entry as an absolute path. A node runs in its own directory, where a relative path would mean another
+     * place.
+     */
     private static String absolute(String entry) {
         return Path.of(entry).toAbsolutePath().toString();
     }
@@ -59,7 +62,8 @@ public record Build(String classPath, Path archive, List<String> flags) {
     }
 
     /**
-     * The build at a given location: a source tree of Minos that has been built, a directory of jars, or a class path.
+     * Returns the build at a given location: a source tree of Minos that has been built, a directory of jars, or a
+     * class path.
      *
      * @throws IllegalArgumentException if there is none, with a sentence
      */

@@ -46,7 +46,7 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
     private final @Nullable Builds builds;
     private final boolean upgradesOnRestart;
     private final NodeAccess access;
-    /** By node, the options that name its certificate and tokens. */
+    /** For each node, the options that name its certificate and tokens. */
     private final Map<String, Map<String, String>> security = new LinkedHashMap<>();
 
     private final FoundingOrders founding = new FoundingOrders();
@@ -128,7 +128,10 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
         return credentials;
     }
 
-    /** On each node's loopback; where a node has one of its own, a port is as good as another. */
+    /**
+     * Returns the address of each node's failpoints on its loopback. Where each node has a loopback of its own, all can
+     * use one port.
+     */
     private List<InetSocketAddress> failpointAddresses() throws IOException {
         return wiring().kind() == Wiring.Kind.PROXY
                 ? Ports.free(nodes().size())
@@ -147,7 +150,10 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
         return command(node).words(program == null ? NodeCommandLine.jvm(of) : program, options(node));
     }
 
-    /** The leader lease bounds the staleness of default reads. Another build may have no lease, or another default. */
+    /**
+     * Returns the standard read modes. The leader lease bounds the staleness of default reads. Another build may have
+     * no lease, or another default.
+     */
     @Override
     public List<ReadMode> readModes() {
         boolean isOwnBuild =
@@ -224,7 +230,10 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
                 .forEach(node -> founding.send(node, wiring().httpOf(node), access));
     }
 
-    /** A node that was removed before the cluster last stopped would never get ready. */
+    /**
+     * Makes removed nodes join again. A node that was removed before the cluster last stopped would otherwise never get
+     * ready.
+     */
     private void takeRemovedNodesBack() throws IOException {
         List<String> members;
         try {
@@ -274,7 +283,7 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
         return "minos";
     }
 
-    /** Where clients reach a node. */
+    /** Returns where clients reach a node. */
     public String address(String node) {
         InetSocketAddress http = wiring().httpOf(node);
         return "http://" + http.getAddress().getHostAddress() + ":" + http.getPort();
@@ -295,7 +304,7 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
         return StatusProbe.ask(node, wiring().httpOf(node), access);
     }
 
-    /** The members as this node is told to reach them. */
+    /** Returns the members as this node is told to reach them. */
     private List<NodeCommandLine.PeerAddress> peersOf(String node) {
         Wiring wiring = wiring();
         return wiring.http().entrySet().stream()

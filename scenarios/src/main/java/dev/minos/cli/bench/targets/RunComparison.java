@@ -16,7 +16,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Runs built-in scenarios one after the other, and compares their figures with those of etcd or another build. One thread. */
+/**
+ * Runs built-in scenarios one after the other, and compares their figures with those of etcd or another build.
+ * Instances are for one thread.
+ */
 public final class RunComparison {
     private static final String SEED = "1";
 
@@ -40,7 +43,7 @@ public final class RunComparison {
         this.progress = progress;
     }
 
-    /** The same scenario on our nodes and on etcd, which gets the load at which ours ran. */
+    /** Runs the scenario {@code healthy} on our nodes and on etcd, which gets the load at which ours ran. */
     public void healthy(int rounds) throws IOException, InterruptedException {
         List<Run> ours = new ArrayList<>();
         List<Run> etcd = new ArrayList<>();
@@ -63,7 +66,7 @@ public final class RunComparison {
                 "healthy: median consistent read", "%.1f ms", run -> median(run.figures.readMillis()), Target.NONE));
     }
 
-    /** Each build runs its own version of the suite. */
+    /** Compares the suite {@code quick} with another build. Each build runs its own version of the suite. */
     public void quick(@Nullable Launcher other) throws IOException, InterruptedException {
         List<Run> theirs = List.of();
         if (other == null) {
@@ -80,9 +83,10 @@ public final class RunComparison {
     }
 
     /**
-     * The slowest restart under load in {@code kill-leader}, of which {@link #quick}, if it has run, is the first round.
+     * Measures the slowest restart under load in {@code kill-leader}, of which {@link #quick}, if it has run, is the
+     * first round.
      *
-     * @param loneSeconds of several starts of a single node
+     * @param loneSeconds the times of several starts of a single node
      */
     public void restart(List<Double> loneSeconds, int rounds) throws IOException, InterruptedException {
         List<Double> slowest = new ArrayList<>();
@@ -99,7 +103,7 @@ public final class RunComparison {
                 Target.atMost(2)));
     }
 
-    /** A Markdown table, followed by what a reader must know about it. */
+    /** Returns a Markdown table, followed by what a reader must know about it. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>(Ratio.HEADER.lines().toList());
         ratios.forEach(ratio -> lines.add(ratio.row()));

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 record RunFigures(List<Double> writeMillis, List<Double> readMillis, List<Double> restartSeconds) {
     private static final Set<String> WRITES = Set.of(Operation.WRITE, Operation.DELETE, Operation.CAS);
 
-    /** Of all run directories below a directory. */
+    /** Returns the figures of all run directories below a directory. */
     static RunFigures below(Path directory) throws IOException {
         RunFigures figures = new RunFigures(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         List<Path> histories;
@@ -62,7 +62,10 @@ record RunFigures(List<Double> writeMillis, List<Double> readMillis, List<Double
         }
     }
 
-    /** A node serves consistent reads itself, and only when it has caught up with the leader. */
+    /**
+     * Returns the time until a node first served a consistent read. A node serves consistent reads itself, and only
+     * when it has caught up with the leader.
+     */
     private static double secondsUntilRead(History history, String node, long sinceNanos) {
         return IntStream.range(0, history.size())
                 .filter(i -> isServedRead(history, i) && node.equals(history.node(i)))
@@ -80,7 +83,7 @@ record RunFigures(List<Double> writeMillis, List<Double> readMillis, List<Double
         return (history.completedNanos(i) - history.invokedNanos(i)) / 1e6;
     }
 
-    /** The upper one of an even number; NaN of none. */
+    /** Returns the median, which is the upper middle value of an even number of values, or NaN if there are none. */
     static double median(List<Double> values) {
         return values.stream().sorted().skip(values.size() / 2).findFirst().orElse(Double.NaN);
     }
