@@ -52,7 +52,10 @@ public @interface MinosTest {
      */
     String system() default "minos";
 
-    /** Whether the test is skipped where its faults cannot be injected. By default it fails, since it has tested nothing. */
+    /**
+     * True if the test is skipped where its faults cannot be injected. By default it fails, since it has tested
+     * nothing.
+     */
     boolean skipIfUnavailable() default false;
 
     /** The directory that keeps the run's history, logs and report. */

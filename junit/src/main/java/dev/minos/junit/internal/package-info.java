@@ -1,4 +1,4 @@
-/** Checks the libraries of the project that runs the tests. Start at {@code HostLibraries}. Not API. */
+/** Checks the libraries of the project that runs the tests. Start at {@code HostLibraries}. The package is not API. */
 @NullMarked
 package dev.minos.junit.internal;
 
