@@ -410,6 +410,8 @@
          directory of their own in which no unchecked class counts as up to date. -->
     <profile>
       <id>lint</id>
+      <!-- A regular expression for the files to check. Spotless reads the same property. -->
+      <properties><spotlessFiles>.*</spotlessFiles></properties>
       <build>
         <directory>${project.basedir}/target/lint</directory>
         <pluginManagement>
@@ -430,7 +432,7 @@
                        RedundantControlFlow: 'continue' in an empty catch says what happens next
                        UnnecessaryLambda, OperatorPrecedence, StringConcatToTextBlock, StatementSwitchToExpressionSwitch,
                        CanonicalDuration, InlineMeSuggester: a matter of taste -->
-                  <arg>-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR -XepExcludedPaths:.*/generated-.*-sources/.* -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:AddressSelection:OFF -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:RedundantControlFlow:OFF -Xep:UnnecessaryLambda:OFF -Xep:OperatorPrecedence:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:CanonicalDuration:OFF -Xep:InlineMeSuggester:OFF</arg>
+                  <arg>-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR -XepExcludedPaths:.*/generated-.*-sources/.*|(?!${spotlessFiles}$).* -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:AddressSelection:OFF -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:RedundantControlFlow:OFF -Xep:UnnecessaryLambda:OFF -Xep:OperatorPrecedence:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:CanonicalDuration:OFF -Xep:InlineMeSuggester:OFF</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>

@@ -11,6 +11,7 @@ import dev.minos.scenario.internal.describe.workload.access.Retries;
 import dev.minos.system.Capability;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -108,7 +109,7 @@ final class LockClient implements WorkloadClients.Client {
         Reply read = store.read(new Request.Read(register, run.workload().strongestMode()), Reply::value);
         String before = read.value();
         // The check reports a garbled value.
-        if (read.outcome() != Outcome.OK || (before != null && !before.matches("-?\\d{1,19}:\\d+-\\d+"))) {
+        if (read.outcome() != Outcome.OK || (before != null && isGarbled(before))) {
             return;
         }
         long last = token(before);
@@ -126,6 +127,11 @@ final class LockClient implements WorkloadClients.Client {
                 new ClientSession.Invocation("cas", register, Arrays.asList(before, after), null),
                 () -> store.once(new Request.Cas(register, before, after)),
                 Reply::value);
+    }
+
+    private static boolean isGarbled(String value) {
+        return !value.matches("-?\\d{1,19}:\\d+-\\d+")
+                || new BigInteger(value.substring(0, value.indexOf(':'))).bitLength() >= Long.SIZE;
     }
 
     private static long token(@Nullable String value) {
