@@ -19,12 +19,14 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The verifier must accept the classes that Byte Buddy rewrites. -->
     <test.verifier/>
+    <test.support.excluded>none</test.support.excluded>
   </properties>
 
   <dependencies>
     <dependency><groupId>dev.minos</groupId><artifactId>scenarios</artifactId></dependency>
     <!-- Changes one method of a node while its class is loaded. -->
     <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId></dependency>
+    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -235,8 +235,8 @@ public record Scenario(
     }
 
     /**
-     * Returns a copy with another name, this plan in place of its faults, and no fixed seed. The copy ends
-     * {@code after} its last fault, unless this scenario ends with its plan.
+     * Returns a copy with another name, this plan in place of its faults, and no fixed seed. The copy runs
+     * on for the time {@code after} once its last fault is over. If this scenario states no time and ends with its plan, so does a copy with faults.
      */
     public Scenario following(String otherName, Plan faults, Duration after) {
         return ScenarioBuilder.of(this, draft -> {

@@ -6,6 +6,17 @@ import java.util.Set;
  * Something that a system supports beyond reading and writing one key. Workloads and faults need capabilities; a scenario
  * is adapted or skipped for a system that lacks one. A workload and a system from other jars may agree on a new one.
  *
+ * <p>These names have no constant here:
+ *
+ * <ul>
+ *   <li>{@code log} allows the workload of that name, and {@code log-only} skips all others.
+ *   <li>{@code tolerates-N}, {@code loses-in-failover}, {@code loses-in-crash}, {@code loses-in-power-failure} and
+ *       {@code min-ttl-MILLISECONDS} declare what {@code promises} does in a system file.
+ *   <li>{@code max-value-BYTES} bounds the size of values.
+ *   <li>{@code no-transactions-in-MODE} leaves a read mode out of the transaction workloads, and
+ *       {@code LEVEL-transactions-in-MODE} states the isolation level of its transactions.
+ * </ul>
+ *
  * @param name lower-case letters, digits and dashes
  */
 public record Capability(String name) {

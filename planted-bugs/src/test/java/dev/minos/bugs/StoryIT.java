@@ -11,8 +11,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.minos.fault.internal.support.Commands;
 import dev.minos.scenario.internal.explain.Story;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
+import dev.minos.testing.Browser;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.WebElement;
 
 /** Runs the Raft store with planted bugs, and checks what Minos tells of their failures. */
 final class StoryIT {
@@ -87,12 +90,57 @@ final class StoryIT {
         }
     }
 
-    private Path failedRun(String mistake, String scenario) throws IOException, InterruptedException {
-        Path system = Files.writeString(
+    @Test
+    @TakesLong
+    void thePageOfASearchTellsTheStoryOfItsFindingAndOpensTheLogs() throws Exception {
+        Path system = systemFile("none");
+        Files.writeString(system, Files.readString(system).replace("post: /read", "post: /stale-read"));
+        try (Browser browser = Browser.start()) {
+            assertEquals(
+                    1,
+                    minos(
+                            "search",
+                            "--system",
+                            system.toString(),
+                            "--stop-at-violation",
+                            "--replays",
+                            "1",
+                            "--time",
+                            "80s",
+                            "--jobs",
+                            "1"),
+                    output);
+            Path search = directory.resolve("runs/latest").toRealPath();
+
+            browser.open(search.resolve("report.html"));
+            browser.find("#verdict a[href='#finding-1']").click();
+            browser.find("#finding-1 .story li:last-child > details > summary").click();
+
+            assertTrue(
+                    output.contains(
+                            browser.find("#finding-1 .story details[open] bdi").getText()),
+                    output);
+            assertTrue(browser.find("#finding-1 .story details[open] > :last-child")
+                    .isDisplayed());
+            for (WebElement link : browser.all("#finding-1 a:not([href^='#'])")) {
+                assertTrue(
+                        Files.exists(Path.of(URI.create(String.valueOf(link.getDomProperty("href"))))), link::getText);
+            }
+            assertEquals(List.of(), browser.complaints());
+            browser.picture("search");
+        }
+    }
+
+    private Path systemFile(String mistake) throws IOException {
+        return Files.writeString(
                 directory.resolve("system.yaml"),
                 Files.readString(RAFT.resolve("system.yaml"))
                         .replace("--mistake=none", "--mistake=" + mistake)
                         .replace("{here}/planted-bugs/raft", RAFT.toString()));
+    }
+
+    private Path failedRun(String mistake, String scenario) throws IOException, InterruptedException {
+        Path system = systemFile(mistake);
         int exit = 0;
         for (int seed = 1; seed <= ATTEMPTS && exit != 1; seed++) {
             exit = minos(

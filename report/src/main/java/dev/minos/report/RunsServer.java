@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -57,6 +58,9 @@ public final class RunsServer implements AutoCloseable {
     private final RunsIndex index;
     private final Loopback loopback = new Loopback();
     private final Undertow server;
+
+    /** The runs that this server has deleted. A double click asks twice. */
+    private final Set<String> deleted = ConcurrentHashMap.newKeySet();
 
     private RunsServer(Path root, int port, Function<Path, Optional<ListedSearch>> searches) throws IOException {
         this.root = root;
@@ -108,17 +112,24 @@ public final class RunsServer implements AutoCloseable {
         } else if (!method.equals("GET")) {
             Loopback.send(exchange, 405, "Only GET is allowed.");
         } else if (path.equals("/")) {
-            RunsIndex.Filter filter = new RunsIndex.Filter(
-                    query(exchange, "scenario"),
-                    query(exchange, "system"),
-                    query(exchange, "verdict"),
-                    query(exchange, "q"));
-            Loopback.sendHtml(exchange, new RunsPage(index.entries(), filter, loopback.token()).html());
+            String run = query(exchange, "deleted");
+            Loopback.sendHtml(
+                    exchange,
+                    new RunsPage(index.entries(), filter(exchange), loopback.token())
+                            .html(deleted.contains(run) ? run : ""));
         } else if (path.startsWith("/run/")) {
             run(exchange, path.substring("/run/".length()));
         } else {
             Loopback.send(exchange, 404, "Not found.");
         }
+    }
+
+    private static RunsIndex.Filter filter(HttpServerExchange exchange) {
+        return new RunsIndex.Filter(
+                query(exchange, "scenario"),
+                query(exchange, "system"),
+                query(exchange, "verdict"),
+                query(exchange, "q"));
     }
 
     private static String query(HttpServerExchange exchange, String name) {
@@ -250,8 +261,16 @@ public final class RunsServer implements AutoCloseable {
             Loopback.send(exchange, 403, "Missing or wrong token. Reload the list of runs and try again.");
             return;
         }
-        if (run == null || index.entry(run) == null) {
-            Loopback.send(exchange, 404, "No such run.");
+        delete(exchange, Objects.requireNonNullElse(run, ""));
+    }
+
+    private synchronized void delete(HttpServerExchange exchange, String run) throws IOException {
+        if (run.isEmpty() || index.entry(run) == null) {
+            if (deleted.contains(run)) {
+                confirm(exchange, run);
+            } else {
+                Loopback.send(exchange, 404, "No such run.");
+            }
             return;
         }
         Path directory = inside(run);
@@ -273,8 +292,14 @@ public final class RunsServer implements AutoCloseable {
         if (Files.isSymbolicLink(latest) && !Files.exists(latest)) {
             Files.delete(latest);
         }
+        deleted.add(run);
+        confirm(exchange, run);
+    }
+
+    private static void confirm(HttpServerExchange exchange, String run) {
         exchange.setStatusCode(303);
-        exchange.getResponseHeaders().put(Headers.LOCATION, "/");
+        exchange.getResponseHeaders()
+                .put(Headers.LOCATION, "/?" + filter(exchange).query() + "&deleted=" + RunsPage.address(run));
     }
 
     private static @Nullable String first(FormData form, String name) {

@@ -31,7 +31,7 @@
     find("progress").textContent = state.over
       ? "The run has ended; its files are in \u2066" + state.directory + "\u2069."
       : state.elapsed > 0
-        ? Math.round(state.elapsed) + " s" + (state.endless || state.stopping ? "" : ", about " + Math.round(left) + " s left") + (state.broken ? " · active faults: " + state.broken : "")
+        ? Math.round(state.now) + " s since the scenario began" + (state.endless || state.stopping ? "" : ", about " + Math.round(left) + " s left") + (state.broken ? " · active faults: " + state.broken : "")
         : "";
   }
 
@@ -48,10 +48,16 @@
     if (find("told").textContent !== message(state)) find("told").textContent = message(state);
   }
 
+  /** Replaces the children only if they differ, so that a selection in them stays. */
+  function update(host, ...children) {
+    if (children.length !== host.children.length || children.some((child, i) => !child.isEqualNode(host.children[i]))) host.replaceChildren(...children);
+  }
+
+  /** The frame of a table is made once, because it has the focus and the scroll position. */
   function rows(host, heads, lines) {
     const table = element("table", {}, element("thead", {}, element("tr", {}, ...heads.map(([name, n]) => element("th", n ? { scope: "col", class: "n" } : { scope: "col" }, name)))));
     table.append(element("tbody", {}, ...lines));
-    host.replaceChildren(element("div", { class: "scroll", tabindex: "0", role: "group", "aria-label": host.id }, table));
+    update(host.firstChild ?? host.appendChild(element("div", { class: "scroll", tabindex: "0", role: "group", "aria-label": host.id })), table);
   }
 
   const EXPECTATION = { any: "violations allowed", violation: "violation expected", kept: "holds" };
@@ -113,7 +119,7 @@
     const host = find("done");
     if (!state.done.length || state.of < 2) return host.replaceChildren();
     const list = element("ul", { class: "sentences" }, ...state.done.map(d => element("li", { class: "outcome-" + d.outcome }, MARK[d.outcome] || "", isolated(d.scenario), ": " + d.sentence)));
-    host.replaceChildren(element("h2", {}, "Finished scenarios"), list);
+    update(host, element("h2", {}, "Finished scenarios"), list);
   }
 
   // ---- nodes and links as a graph ----

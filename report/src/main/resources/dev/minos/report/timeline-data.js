@@ -20,12 +20,12 @@
   /** The data with the operations of each key. A transaction also belongs to the key of each of its steps. */
   async function unpack(packed) {
     const data = await minos.unpackJson(packed);
-    const { invoked, indexShift, span, time, took, process, kind, outcome, label, mode, node, error, writes, value, touches, age } = data.columns;
+    const { invoked, indexShift, span, time, took, process, kind, outcome, label, mode, node, error, writes, value, touches, age, hashes } = data.columns;
     // One literal with every field, those of the layout too: objects that grow field by field are slow.
     const ops = invoked.map((at, i) => ({
       invoked: at, ended: at + Math.max(0, span[i]), index: at + indexShift[i], time: time[i], took: took[i],
       process: process[i], kind: kind[i], outcome: outcome[i], label: label[i], mode: mode[i], node: node[i], error: error[i],
-      writes: writes[i], value: value[i], touches: touches[i], age: age[i], lane: 0, start: null, end: null, point: null, captionEnd: 0,
+      writes: writes[i], value: value[i], touches: touches[i], age: age[i], hashes: hashes[i], lane: 0, start: null, end: null, point: null, captionEnd: 0,
     }));
     let next = 0;
     data.keys = data.keys.flatMap(key => {

@@ -11,6 +11,8 @@
   // Labels mark some spaces and isolate right-to-left words, and a reader types neither; see StoredText.java.
   const typed = text => text.replace(/[\u2067\u2069]/g, "").replaceAll("␣", " ");
   const has = (text, query) => typed(text).includes(typed(query));
+  // Labels abridge long values, so the page has their hashes, which are those of Java's strings.
+  const hash = text => text.split("").reduce((sum, unit) => (31 * sum + unit.charCodeAt(0)) | 0, 0);
   const staleness = op => (!isStale(op) ? "" : op.age ? "stale by " + millis(op.age / 1000) : "stale");
   const button = (onclick, ...children) => Object.assign(element("button", { type: "button" }, ...children), { onclick });
 
@@ -139,9 +141,10 @@
     /** Selects an operation of any key by its index, or the next one of this key that has the text. */
     find(query) {
       if (/^#\d+$/.test(query)) return this.reveal(+query.slice(1));
-      const matches = this.key.ops.filter(op => has(`${caption(op)} ${OUTCOMES[op.outcome]} ${staleness(op)} ${op.error}`, query));
+      const whole = [query, query.replace(/^"(.*)"$/, "$1")].map(hash);
+      const matches = this.key.ops.filter(op => op.hashes.some(one => whole.includes(one)) || has(`${caption(op)} ${OUTCOMES[op.outcome]} ${staleness(op)} ${op.error}`, query));
       if (matches.length) this.select(matches.find(op => op.invoked > this.view.selected?.invoked) ?? matches[0]);
-      else this.detail.replaceChildren(element("p", {}, "No operation in this key's timeline has that text."));
+      else this.detail.replaceChildren(element("p", {}, "No operation in this key's timeline has that text. Give a long value whole, or a part that is shown."));
     }
 
     reveal(index) {

@@ -150,4 +150,22 @@ class LivePageIT {
             assertEquals(List.of(), browser.complaints());
         }
     }
+
+    @Test
+    @TakesLong
+    void aTableKeepsItsFocusAndItsScrollPositionAndThePageHasOneClock() throws Exception {
+        browser.size(390, 800);
+        try (LiveServer server = LiveServer.start(new LiveSource("isolate n3"), 0)) {
+            browser.open(server.address());
+            browser.run(
+                    "const table = document.querySelector('#kinds .scroll'); table.focus(); table.scrollLeft = 20; window.before = table.textContent");
+
+            browser.await("document.querySelector('#kinds .scroll').textContent !== before");
+
+            assertEquals(20L, browser.run("return document.activeElement.scrollLeft"));
+            String progress = browser.find("#progress").getText();
+            assertTrue(progress.matches("\\d\\d s since the scenario began.*"), progress);
+            browser.open("about:blank");
+        }
+    }
 }

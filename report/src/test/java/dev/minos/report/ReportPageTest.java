@@ -207,4 +207,22 @@ class ReportPageTest {
         assertTrue(rows.length > 1_000 && rows.length < operations, rows.length + " rows");
         assertTrue((long) operations * rows[1_000].length() > LIMIT_BYTES, "all operations would have fitted");
     }
+
+    @Test
+    void aHistoryThatWasCutShortIsWarnedOfAtTheTop() throws IOException {
+        Path run = Fixtures.violated(directory);
+        Path verdict = run.resolve("verdict.json");
+        Files.writeString(
+                verdict,
+                ((ObjectNode) new ObjectMapper().readTree(verdict.toFile()))
+                        .put("operations", 500)
+                        .toString());
+        assertFalse(page(run).contains("is incomplete"));
+        Path history = run.resolve("history.jsonl");
+        Files.write(history, Files.readAllLines(history).subList(0, 100));
+
+        String page = page(run);
+
+        assertTrue(page.substring(0, page.indexOf("id=\"read_modes\"")).contains("history.jsonl is incomplete"));
+    }
 }

@@ -298,4 +298,30 @@ class RunsServerTest {
         assertFalse(page.contains("<img src"));
         assertTrue(page.contains("bad &lt;img src=x"));
     }
+
+    @Test
+    void deletingKeepsTheFilterAndIsConfirmedAlsoAfterADoubleClick() throws Exception {
+        String list = get("?scenario=halves&q=a%26b+c").body()
+                + get("?scenario=halves").body();
+        Matcher action = Pattern.compile("action=\"/(delete[^\"]*)\"").matcher(list);
+        assertTrue(action.find());
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(server.address() + action.group(1).replace("&amp;", "&")))
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(HttpRequest.BodyPublishers.ofString("run=halves/20261123T140000-3&token=" + token()))
+                .build();
+
+        for (int click = 0; click < 2; click++) {
+            HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+            assertEquals(303, response.statusCode());
+            String page = get(response.headers()
+                            .firstValue("Location")
+                            .orElseThrow()
+                            .substring(1))
+                    .body();
+            assertTrue(page.contains("<option value=\"halves\" selected>"), page);
+            assertTrue(page.contains("halves/20261123T140000-3</bdi> was deleted."), page);
+        }
+        assertFalse(get("?deleted=anything").body().contains("was deleted"));
+    }
 }

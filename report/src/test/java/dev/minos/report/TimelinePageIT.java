@@ -328,4 +328,20 @@ class TimelinePageIT {
         assertFalse(first.equals(texts(".entry text")));
         assertFalse(browser.all(".timeline .point").isEmpty());
     }
+
+    @Test
+    @TakesLong
+    void aLongValueIsFoundByItsWholeText() throws IOException {
+        String value = "7c9e6679-7425-40de-944b-e07fc1f90ae7/révision";
+        open(valid().op(new Op(0, "write", "x", "short", null, "n1", MS, 2 * MS, "ok"))
+                .op(new Op(1, "write", "x", value, null, "n1", 3 * MS, 4 * MS, "ok"))
+                .write());
+
+        browser.find(".timeline [name=find]").sendKeys(value, Keys.ENTER);
+        assertShows(".detail", "#2 write");
+
+        browser.find(".timeline [name=find]").clear();
+        browser.find(".timeline [name=find]").sendKeys(value + "s", Keys.ENTER);
+        assertShows(".detail", "No operation");
+    }
 }

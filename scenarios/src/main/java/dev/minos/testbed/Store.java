@@ -216,7 +216,7 @@ public interface Store {
         }
     }
 
-    /** Saves the text as the run's system file, or throws if there is an obstacle to the run. */
+    /** Saves the text as the run's system file. It throws instead if {@code obstacle} says why the nodes cannot start here. */
     static void keep(RunDirectory directory, @Nullable String obstacle, String text) throws IOException {
         if (obstacle != null) {
             throw new IOException(obstacle);

@@ -388,4 +388,15 @@ class OnlineCheckerTest {
             }
         }
     }
+
+    @Test
+    void aReadOfAnAbsentKeyIsNamedInWords() {
+        checker.invoke(1, "write", "x", "a");
+        checker.ok(1, null);
+        checker.invoke(2, "read", "x", null);
+        checker.ok(2, null);
+        OnlineVerdict.Violation violation = checker.violation();
+        assertNotNull(violation);
+        assertTrue(violation.sentence().startsWith("the read of no value by process 2"), violation.sentence());
+    }
 }

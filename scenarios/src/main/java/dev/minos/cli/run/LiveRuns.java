@@ -41,6 +41,10 @@ final class LiveRuns implements LiveServer.Source {
     private volatile Runnable stop = () -> {};
     private volatile boolean stopping;
     private volatile boolean over;
+
+    /** The position in the suite of the scenario that began last. */
+    private volatile int number;
+
     private @Nullable Sample last;
 
     /** What had been counted at a moment. */
@@ -66,6 +70,7 @@ final class LiveRuns implements LiveServer.Source {
     /** Records that the next scenario is about to start. */
     void began(RunView next) {
         judged = Map.of();
+        number = results.size() + 1;
         view = next;
     }
 
@@ -87,7 +92,7 @@ final class LiveRuns implements LiveServer.Source {
         json.put("suite", suite.name())
                 .put("seed", String.valueOf(seed))
                 .put("of", suite.scenarios().size())
-                .put("number", Math.min(suite.scenarios().size(), results.size() + (over ? 0 : 1)))
+                .put("number", Math.max(1, number))
                 .put("directory", directory.toString())
                 .put("stopping", stopping)
                 .put("over", over);

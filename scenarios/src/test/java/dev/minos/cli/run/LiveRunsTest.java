@@ -15,6 +15,7 @@ import dev.minos.system.internal.spi.Secrets;
 import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -55,5 +56,26 @@ final class LiveRunsTest {
         assertFalse(state().path("stopping").asBoolean());
         live.stop();
         assertTrue(state().path("stopping").asBoolean());
+    }
+
+    @Test
+    void scenariosThatNeverBeganDoNotCountAsReached() throws IOException {
+        LiveRuns suite = new LiveRuns(
+                new Suite(
+                        "all",
+                        "",
+                        List.of(SCENARIO, SCENARIO.following("other", SCENARIO.plan(), Duration.ofSeconds(1)))),
+                1,
+                Path.of("runs"),
+                Secrets.NONE);
+        for (int i = 0; i < 2; i++) {
+            suite.ended(new RunResultBuilder(SCENARIO, Path.of("runs"))
+                    .ended(Conclusion.UNKNOWN, Cause.INTERRUPTED, "")
+                    .build());
+        }
+        suite.over();
+
+        assertEquals(
+                1, new ObjectMapper().readTree(suite.state()).path("number").asInt());
     }
 }

@@ -89,7 +89,7 @@ public record DataChoices(DrawContext context, Strategy.Draft draft, Pairs.Kind 
 
     /**
      * Returns whether padded values could keep a node from catching up. A store may resend what a node has missed with
-     * every heartbeat. If the search has made those more frequent, padded values arrive faster than a deposed leader
+     * every heartbeat. If the search has made heartbeats more frequent and a link fault deposes the leader, padded values arrive faster than that node
      * can reject them, and it never catches up. A follower that only lags by many writes has nothing to reject.
      */
     private boolean wouldResendTooOften() {

@@ -52,7 +52,7 @@ public enum TrafficProfile {
         return this == BURST || this == DENSE;
     }
 
-    /** Returns the length of an episode without faults. */
+    /** Returns the length of an episode that has no faults. */
     Duration time() {
         return Duration.ofSeconds(this == DENSE ? 6 : this == BURST || this == USUAL ? 1 : 3);
     }

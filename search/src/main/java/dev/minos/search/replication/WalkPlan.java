@@ -52,7 +52,7 @@ final class WalkPlan {
     private final long patience;
 
     private final List<Plan.Step> steps = new ArrayList<>();
-    /** True if the previous step has left a node that must start. */
+    /** True if the previous step has killed or restarted a node, which needs time to start. */
     private boolean wasDown;
 
     /** What the store must do under the faults of a step. */

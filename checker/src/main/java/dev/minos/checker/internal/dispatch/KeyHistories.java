@@ -185,8 +185,8 @@ public final class KeyHistories {
     }
 
     /**
-     * Returns the operations in normal form. {@code initial} is the history's number of the initial value, or -1 if the
-     * history has no such value.
+     * Returns the operations in normal form. {@code initial} is the position of the initial value among the history's values,
+     * or -1 if no operation has that value.
      */
     private KeyHistory translate(int[] source, int initial) {
         int n = source.length;

@@ -2,13 +2,16 @@ package dev.minos.checker.internal.text;
 
 import dev.minos.history.Operation;
 import dev.minos.history.Values;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +25,9 @@ public final class Excerpts {
     private static final int START = 10;
     private static final int BEFORE = 14;
     private static final int AFTER = 8;
+
+    /** No picture has room for more long elements of a collection. */
+    private static final int ELEMENTS = 8;
 
     private final Map<Object, Excerpt> excerpts = new HashMap<>();
 
@@ -51,33 +57,44 @@ public final class Excerpts {
     private Excerpts() {}
 
     /**
-     * For the values of operations that are shown together.
+     * Returns the excerpts for the values of operations that are shown together.
      *
-     * @param limit how many characters of a value the caller shows; more than 20
+     * @param limit how many characters of a value the caller shows; more than 20. It may show half as many of an element
      * @param gap stands for the characters that are left out
      */
     public static Excerpts among(Stream<Operation> operations, int limit, String gap) {
+        Set<Object> values = new HashSet<>();
+        Set<Object> elements = new HashSet<>();
+        operations.forEach(op -> values(op, values, elements));
+        values.addAll(elements);
+        int room = elements.isEmpty() ? limit : Math.max(START, limit / 2);
         Excerpts all = new Excerpts();
         Map<String, Integer> uses = new HashMap<>();
-        operations
-                .mapMulti(Excerpts::values)
-                .distinct()
+        values.stream()
                 .map(Candidate::of)
-                .filter(one -> one.text.length() > limit)
+                .filter(one -> one.text.length() > room)
                 .sorted(Comparator.comparing(Candidate::text))
                 .collect(Collectors.groupingBy(one -> one.text.substring(0, START)))
-                .forEach((start, alike) -> all.add(alike, limit, gap, uses));
+                .forEach((start, alike) -> all.add(alike, room, gap, uses));
         return all;
     }
 
-    /** Collections count only if they were written: a read of a whole set, or a transaction, is shortened by element. */
-    private static void values(Operation op, Consumer<Object> to) {
+    /** A collection counts as one value only if it was written. Of any other, such as a set, the first texts count. */
+    private static void values(Operation op, Set<Object> values, Set<Object> elements) {
         boolean writes = op.f().equals(Operation.WRITE) || op.f().equals(Operation.CAS);
         for (Object value : Arrays.asList(op.argument(), op.expected(), op.result(), op.actual())) {
             if (value instanceof String || value instanceof Map || (writes && value instanceof Collection)) {
-                to.accept(value);
+                values.add(value);
+            } else if (value instanceof Collection<?> all) {
+                firstElements(all)
+                        .filter(element -> element instanceof String text && text.length() > START)
+                        .forEach(elements::add);
             }
         }
+    }
+
+    private static Stream<?> firstElements(Collection<?> all) {
+        return all.stream().limit(ELEMENTS);
     }
 
     /** In sorted order, the most similar value is a neighbour. */
@@ -144,6 +161,14 @@ public final class Excerpts {
     }
 
     private @Nullable Object shown(@Nullable Object value) {
-        return excerpts.containsKey(value) ? excerpts.get(value) : value;
+        if (excerpts.containsKey(value)) {
+            return excerpts.get(value);
+        }
+        if (value instanceof Collection<?> all && firstElements(all).anyMatch(excerpts::containsKey)) {
+            Collection<@Nullable Object> copy = value instanceof Set ? new LinkedHashSet<>() : new ArrayList<>();
+            all.forEach(element -> copy.add(shown(element)));
+            return copy;
+        }
+        return value;
     }
 }

@@ -159,8 +159,10 @@ public final class Call {
 
     @Override
     public String toString() {
-        String what = f.equals(Operation.READ) ? String.valueOf(guarded) : String.valueOf(argument);
-        String from = f.equals(Operation.CAS) ? expected + " to " : "";
+        String what = f.equals(Operation.READ)
+                ? Objects.toString(guarded, "no value")
+                : Objects.toString(argument, "no value");
+        String from = f.equals(Operation.CAS) ? Objects.toString(expected, "no value") + " to " : "";
         return "the " + f + " of " + from + what + " by process " + process + " (invoked as event " + index + ")";
     }
 }

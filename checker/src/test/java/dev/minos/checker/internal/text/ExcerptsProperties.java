@@ -8,8 +8,10 @@ import dev.minos.history.HistoryBuilder;
 import dev.minos.history.Operation;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -68,5 +70,27 @@ class ExcerptsProperties {
         assertEquals(
                 List.of("\"…a=1…b=1…\"", "\"…a=1…b=2…\"", "\"…a=2…\""),
                 texts.stream().map(text -> text.replace("-", "")).toList());
+    }
+
+    @Example
+    void theElementsOfASetShowWhereTheyDifferFromTheOneThatItLacks() {
+        for (String start : List.of("order-2027-01-09-", "order-2027-01-09-" + "x".repeat(40))) {
+            History history = History.builder()
+                    .invoke(0, "add", "s", start + "41")
+                    .ok(0)
+                    .invoke(0, "read", "s", null)
+                    .ok(0, Set.of(start + "42"))
+                    .build();
+            Excerpts excerpts = Excerpts.among(Stream.of(history.operation(0), history.operation(1)), LIMIT, "…");
+
+            Object element = ((Set<?>) Objects.requireNonNull(
+                            excerpts.in(history.operation(1)).result()))
+                    .iterator()
+                    .next();
+
+            assertTrue(element instanceof Excerpts.Excerpt shown && shown.text().endsWith("42\""), element::toString);
+            assertTrue(
+                    String.valueOf(excerpts.in(history.operation(0)).argument()).endsWith("41\""));
+        }
     }
 }

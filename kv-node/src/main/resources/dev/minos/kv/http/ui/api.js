@@ -83,13 +83,13 @@ const client = "ui-" + crypto.getRandomValues(new Uint32Array(3)).join("-");
 let sequence = 0;
 
 /**
- * Prepares a compare-and-set against the entry `base`, null for an absent key. The returned function sends it, and may be
- * called again: the write takes effect at most once. Its outcome is ok, conflict, failed or unknown.
+ * Prepares a compare-and-set against the entry `base`, which is null for an absent key and undefined for any state. The returned
+ * function sends it, and may be called again: the write takes effect at most once. Its outcome is ok, conflict, failed or unknown.
  */
 export function compareAndSet(key, base, operation) {
   const keyBase64 = btoa(key);
   const compare = { keyBase64, ...(base ? { version: base.version } : { absent: true }) };
-  const body = JSON.stringify({ compare: [compare], success: [{ keyBase64, ...operation }] });
+  const body = JSON.stringify({ compare: base === undefined ? [] : [compare], success: [{ keyBase64, ...operation }] });
   const headers = { "Idempotency-Key": `${client}:${++sequence}` };
   let indeterminate = false;
   return async () => {

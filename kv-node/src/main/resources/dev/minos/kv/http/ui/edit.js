@@ -24,7 +24,7 @@ export class Edit {
   keepsLifetime = true;
   /** The bytes of the last file that was loaded. */
   file;
-  /** The last write: its `entry`, null for a delete, whether it `creates` the key, and its `outcome`, which is writing, unknown, ok, conflict or failed. */
+  /** The last write: its `entry`, null for a delete, whether it `creates` the key, and its `outcome`, which is writing, unknown, dropped, ok, conflict or failed. */
   write;
   /** Why the last read is missing or doubtful. */
   problem;
@@ -95,19 +95,23 @@ export class Edit {
     else if (base?.digest && base.version === latest.version) this.base = null;
   }
 
-  /** Reads wait for the outcome of a write, since they cannot tell that write from another client's. */
-  async read() {
+  /**
+   * Reads wait for the outcome of a write, since they cannot tell that write from another client's.
+   * A box that has been filled keeps its text while it `hasCursor()`.
+   */
+  async read(hasCursor) {
     const { key, write } = this;
     if (!key || this.#reading || this.isPending) return;
     this.#reading = true;
     const reply = await freshest((member, level) => readKey(member, level, key, this.latest));
     this.#reading = false;
-    if (write !== this.write) return this.read();
+    if (write !== this.write) return this.read(hasCursor);
+    const isInUse = this.latest !== undefined && hasCursor();
     this.problem = reply.entry === undefined ? reply.message : reply.unconfirmed && "no quorum: may be stale";
     // A stale read must not replace a newer entry.
     if (reply.entry !== undefined && (!reply.unconfirmed || this.latest === undefined)) this.latest = reply.entry;
     this.#rebase();
-    if (this.inConflict && this.follows && !this.isChanged) this.takeLatest();
+    if (this.inConflict && this.follows && !isInUse && !this.isChanged) this.takeLatest();
   }
 
   /** A plain put would detach the key from its lease, or clear its expiry. */
@@ -118,8 +122,15 @@ export class Edit {
     return this.attempt({ send, creates: !base, entry: { value, lease, expires, flags: base?.flags, session: base?.session } });
   }
 
-  delete() {
-    return this.attempt({ send: compareAndSet(this.key, this.base, { op: "delete" }), entry: null });
+  /** Deletes the version `base`, or any version if that is undefined. */
+  delete(base) {
+    return this.attempt({ send: compareAndSet(this.key, base, { op: "delete" }), entry: null });
+  }
+
+  /** Stops waiting for an indeterminate write. The box keeps its value, so that the user can restore it. */
+  drop() {
+    this.write = { ...this.write, outcome: "dropped" };
+    this.follows = false;
   }
 
   /** Sends a new write, or an indeterminate one again. `entry` is what the key holds if it succeeds. */

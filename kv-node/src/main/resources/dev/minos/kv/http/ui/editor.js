@@ -9,6 +9,7 @@ import { lockWarning, render } from "./view.js";
 const state = { open: new Edit(""), left: new Map() };
 
 export const hasUnsavedEdit = () => [state.open, ...state.left.values()].some((edit) => edit.isAtRisk);
+const hasCursor = () => document.activeElement === $("#value");
 const mayDiscard = (edit) => !edit.isChanged || confirm("Discard the unsaved edit?");
 
 /** Returns the key that is open afterwards, since the user may decline to leave the present one. */
@@ -26,7 +27,7 @@ export function openKey(key) {
 }
 
 export async function pollKey() {
-  await state.open.read();
+  await state.open.read(hasCursor);
   render(state);
 }
 
@@ -52,7 +53,7 @@ async function follow(edit, write) {
   if (edit === state.open && (!document.activeElement.checkVisibility() || document.activeElement.matches("body, :disabled"))) {
     $(edit.isPending ? "#retry" : "#value").focus();
   }
-  await edit.read();
+  await edit.read(hasCursor);
 }
 
 function save(edit, base = edit.base) {
@@ -67,6 +68,11 @@ function saveCopy(edit, copy) {
   state.open = copy;
   location.hash = addressOf(copy.key);
   return follow(copy, copy.put(null));
+}
+
+function remove(edit, base) {
+  const question = `Delete \u2066${escaped(edit.key)}\u2069${base ? "" : ", whatever its value is by now"}?`;
+  if (confirm(lockWarning(base ?? edit.latest) + question)) return follow(edit, edit.delete(base));
 }
 
 async function loadFile(edit, { target }) {
@@ -102,8 +108,9 @@ $("#theirs").onclick = action((edit) => {
   $("#value").focus();
 });
 $("#retry").onclick = action((edit) => follow(edit, edit.attempt(edit.write)));
-$("#delete").onclick = action((edit) =>
-  confirm(`${lockWarning(edit.base)}Delete \u2066${escaped(edit.key)}\u2069?`) && follow(edit, edit.delete()));
+$("#drop").onclick = action((edit) => follow(edit, edit.drop()));
+$("#delete").onclick = action((edit) => remove(edit, edit.base));
+$("#force").onclick = action((edit) => remove(edit, undefined));
 $("#format").onchange = action((edit, { target: { value: format } }) => {
   if (!isValid(edit)) return;
   if (format === "preview" || fits(format, edit.box.bytes)) edit.show(edit.box.bytes, format);

@@ -103,7 +103,7 @@ function showPage({ found, unconfirmed, member, status, message }) {
   update($("#page"), [`Page ${earlier.length + 1}`]);
   if (!found) note($("#listing"), "failed", `Cannot list keys: ${message}.${status === 403 ? " Search for a prefix that the token may read." : ""}`);
   else if (unconfirmed) note($("#listing"), "unknown", `No quorum confirmed this list. It is the state of ${member.id}, and may be stale.`);
-  else note($("#listing"), "", rows.length ? "" : "No keys.");
+  else note($("#listing"), "", rows.length ? "" : prefix ? "No keys begin with that. The search is by prefix." : "No keys.");
   render();
 }
 

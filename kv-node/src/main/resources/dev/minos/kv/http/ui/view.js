@@ -4,6 +4,8 @@ import { difference } from "./difference.js";
 import { $, element, note, update } from "./dom.js";
 import { addressOf } from "./tree.js";
 
+const MOST_ROWS = 24;
+
 export const lockWarning = (entry) => (entry?.session ? `Locked by session ${entry.session}. Its holder may rely on this key. ` : "");
 
 export function render({ open, left }) {
@@ -11,9 +13,13 @@ export function render({ open, left }) {
   renderEntry(open);
   renderConflict(open);
   note($("#outcome"), ...outcome(open));
-  $("#retry").hidden = open.write?.outcome !== "unknown";
+  $("#retry").hidden = $("#drop").hidden = open.write?.outcome !== "unknown";
+  update($("#retry"), ["Retry the " + kindOf(open.write)]);
+  $("#force").hidden = !(open.write?.outcome === "conflict" && !open.write.entry && open.latest && !open.isRenamed);
   update($("#others"), [...left.values()].map(leftRow));
 }
+
+const kindOf = (write) => (write?.entry ? "write" : "delete");
 
 function leftRow(edit) {
   const [kind, text] = outcome(edit);
@@ -27,9 +33,16 @@ function fill(field, value) {
   if (field.value !== value) field.value = value;
 }
 
+/** A long line counts as several, because it wraps. */
+function rowsFor(text) {
+  const lines = text.split("\n", MOST_ROWS).reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / 70)), 0);
+  return Math.min(MOST_ROWS, Math.max(4, lines));
+}
+
 function renderFields(edit) {
   fill($("#key"), edit.name);
   fill($("#value"), edit.box.text);
+  $("#value").rows = rowsFor(edit.box.text);
   fill($("#format"), edit.box.format);
   $("#value").readOnly = edit.box.format === "preview";
   $("#keep").checked = edit.keepsLifetime;
@@ -56,7 +69,8 @@ function renderEntry(edit) {
   update($("#lifetime span"), [entry?.lease ? `Keep lease ${entry.lease}` : `Keep expiry at ${new Date(entry?.expires).toLocaleString()}`]);
 }
 
-function conflict({ base, latest, box, file }) {
+function conflict({ base, latest, box, file, follows, isChanged }) {
+  if (base && latest && follows && !isChanged) return `The key has changed, from version ${base.version} to ${latest.version}.`;
   if (!latest) return "The key was deleted during your edit." + (base.lease || base.expires ? " Overwriting creates it without a lease or expiry." : "");
   if (!base && box.bytes === file) return `The file's name does not show that it was edited from the stored version ${latest.version}. Overwriting may undo another person's change.`;
   return base ? `The key changed during your edit, from version ${base.version} to ${latest.version}.` : `The key already exists, as version ${latest.version}.`;
@@ -66,6 +80,8 @@ function renderConflict(edit) {
   $("#conflict").hidden = !edit.inConflict || edit.isRenamed;
   if ($("#conflict").hidden) return;
   update($("#conflict p"), [conflict(edit)]);
+  update($("#theirs"), [edit.isChanged ? "Discard my edit" : "Show the stored state"]);
+  update($("#mine"), [edit.isChanged ? "Overwrite with my edit" : "Restore this value"]);
   update($("#conflict pre"), edit.latest ? difference(edit.latest.value, edit.box.bytes ?? "") : []);
 }
 
@@ -74,7 +90,8 @@ function outcome({ write, latest, refusal, isSaved, isPending }) {
   if (refusal && !isPending) return ["failed", refusal];
   switch (write?.outcome) {
     case "writing": return ["", "Writing…"];
-    case "unknown": return ["unknown", `Indeterminate: ${write.message}. The write may or may not take effect. Retry never applies it twice.`];
+    case "unknown": return ["unknown", `Indeterminate: ${write.message}. The ${kindOf(write)} may or may not take effect. Retry never applies it twice.`];
+    case "dropped": return ["unknown", `The page has given up the ${kindOf(write)}. If that has not taken effect, it still may.`];
     case "conflict": return ["failed", `Failed, nothing was written: the key ${write.creates ? "already exists" : "has changed since it was read"}.`];
     case "failed": return ["failed", `Failed, nothing was written: ${write.message}.`];
     case "ok":

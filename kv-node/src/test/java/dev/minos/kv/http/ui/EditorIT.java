@@ -247,4 +247,68 @@ final class EditorIT {
     private static String bytes(String text) {
         return new String(text.getBytes(UTF_8), ISO_8859_1);
     }
+
+    @Test
+    void anotherPersonsSaveLeavesTheTextUnderTheCursor() {
+        page.edit("cursor", "one two");
+        browser.run("const box = document.querySelector('#value'); box.focus(); box.setSelectionRange(0, 3)");
+
+        page.putMeanwhile("cursor", "theirs");
+
+        page.awaitText("#conflict p", "has changed");
+        assertEquals("one", browser.run("return String(getSelection())"));
+        page.click("#theirs");
+        assertEquals(List.of("theirs"), page.texts("#value"));
+    }
+
+    @Test
+    void anIndeterminateDeleteCanBeGivenUpAndUndone() throws Exception {
+        page.edit("regret", "dear");
+        browser.run("window.confirm = () => true");
+        page.loseNextResponse();
+        page.click("#delete");
+        page.awaitText("#outcome.unknown", "The delete may or may not");
+        assertEquals(List.of("Retry the delete"), page.texts("#retry"));
+        browser.picture("ui-indeterminate-delete");
+
+        page.click("#drop");
+
+        page.awaitText("#conflict p", "deleted");
+        overwrite();
+        assertEquals("dear", page.valueOf("regret"));
+    }
+
+    @Test
+    void aKeyThatKeepsChangingCanBeDeletedAnyway() throws Exception {
+        page.edit("busy", "1");
+        browser.run("window.confirm = () => true");
+        page.holdWrites();
+        page.click("#delete");
+        page.put("busy", "2");
+        page.releaseWrites();
+        page.awaitText("#outcome.failed", "has changed");
+
+        page.holdWrites();
+        page.click("#force");
+        page.put("busy", "3");
+        page.releaseWrites();
+
+        page.awaitText("#outcome.ok", "Deleted");
+        assertFalse(page.stored("busy").has("value"));
+        assertFalse(page.isShown("#force"));
+    }
+
+    @Test
+    void theBoxFitsALongValueAndTheSearchSaysThatItIsByPrefix() throws Exception {
+        page.edit("long/lines", "a line\n".repeat(15));
+        assertEquals(
+                true,
+                browser.run(
+                        "const box = document.querySelector('#value'); return box.scrollHeight <= box.clientHeight"));
+
+        browser.find("#prefix").sendKeys("lines");
+
+        page.awaitText("#listing", "by prefix");
+        browser.picture("ui-long-value");
+    }
 }

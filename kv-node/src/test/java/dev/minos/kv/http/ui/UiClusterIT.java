@@ -7,6 +7,10 @@ import dev.minos.kv.fixture.TestCertificates;
 import dev.minos.kv.fixture.TestCluster;
 import dev.minos.testing.Browser;
 import dev.minos.testing.TakesLong;
+import io.undertow.Handlers;
+import io.undertow.Undertow;
+import io.undertow.server.handlers.proxy.LoadBalancingProxyClient;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,6 +112,35 @@ final class UiClusterIT {
             page.appendAndSave("!");
             page.awaitText("#outcome.failed", "nothing was written");
             browser.size(420, 900).picture("ui-no-leader");
+        }
+    }
+
+    @Test
+    void behindAProxyThatEndsTlsThePageReadsWritesAndFollowsChanges() throws Exception {
+        TestCertificates tls = TestCertificates.make(directory);
+        try (Browser browser = Browser.start("--ignore-certificate-errors");
+                TestCluster cluster = TestCluster.embedded(directory, 1)) {
+            Undertow proxy = Undertow.builder()
+                    .addHttpsListener(0, "127.0.0.1", tls.showing(tls))
+                    .setHandler(Handlers.proxyHandler(new LoadBalancingProxyClient().addHost(cluster.uri("n1", ""))))
+                    .build();
+            proxy.start();
+            try {
+                UiPage page = new UiPage(browser, cluster);
+                page.put("k", "old");
+                int port = ((InetSocketAddress) proxy.getListenerInfo().get(0).getAddress()).getPort();
+                browser.open("https://localhost:" + port + "/ui#key=k");
+                page.awaitText("#value", "old");
+
+                page.appendAndSave("er");
+                page.awaitText("#outcome.ok", "Saved");
+                assertEquals("older", page.valueOf("k"));
+                page.put("later", "v");
+                page.awaitRows(List.of("k", "later"));
+                browser.picture("ui-proxy");
+            } finally {
+                proxy.stop();
+            }
         }
     }
 }

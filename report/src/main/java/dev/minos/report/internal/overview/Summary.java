@@ -76,8 +76,8 @@ public final class Summary {
 
     private List<Markup> warnings() {
         return runs.stream()
-                .filter(run -> !run.missedClients().isEmpty())
-                .map(run -> (runs.size() > 1 ? run.name() + ": " : "") + run.missedClients())
+                .filter(run -> !run.warning().isEmpty())
+                .map(run -> (runs.size() > 1 ? run.name() + ": " : "") + run.warning())
                 .limit(MAX_NAMED)
                 .map(text -> Markup.of("<p><strong>{}</strong></p>", Formats.visible(text, 400)))
                 .toList();

@@ -14,10 +14,10 @@ import java.util.Optional;
 /**
  * The facts about one run that the top of a page needs. It does not hold on to the history.
  *
- * @param missedClients the warning for a pass whose faults met no client; otherwise empty
+ * @param warning what a reader must know beside the verdict; empty if there is nothing
  */
 public record RunOverview(
-        String anchor, RunInfo info, RunVerdict judgement, Map<String, ModeFigures> figures, String missedClients) {
+        String anchor, RunInfo info, RunVerdict judgement, Map<String, ModeFigures> figures, String warning) {
     public RunOverview {
         figures = Map.copyOf(figures);
     }

@@ -57,9 +57,19 @@ public final class RunSection {
                 run.info(),
                 run.judgement(),
                 ModeFigures.of(traffic, staleness, availability),
-                run.judgement().conclusion() == Conclusion.EXPECTED
-                        ? MissedClients.warning(run.faults(), run.info().nodes(), run.history(), run.servedUntilNanos())
-                        : "");
+                warning(run));
+    }
+
+    private static String warning(Run run) {
+        long recorded = run.judgement().recorded().operations();
+        if (run.history().size() < recorded) {
+            return "The file history.jsonl is incomplete: it has "
+                    + Formats.count(run.history().size()) + " of at least " + Formats.count(recorded, "operation")
+                    + ". The charts and tables show only those, and may contradict the verdict.";
+        }
+        return run.judgement().conclusion() == Conclusion.EXPECTED
+                ? MissedClients.warning(run.faults(), run.info().nodes(), run.history(), run.servedUntilNanos())
+                : "";
     }
 
     public RunOverview overview() {

@@ -10,6 +10,8 @@ import dev.minos.scenario.internal.judge.verdict.ModeStatus;
 import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import dev.minos.scenario.internal.record.RunFiles;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,7 +65,15 @@ public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> search
     public record Mode(ModeResult verdict, ModeStatus finding) {}
 
     /** Selects the entries to show. An empty field matches every entry. */
-    public record Filter(String scenario, String system, String verdict, String words) {}
+    public record Filter(String scenario, String system, String verdict, String words) {
+        /** Returns the query of the list that has this filter. */
+        public String query() {
+            return "scenario=%s&system=%s&verdict=%s&q=%s"
+                    .formatted(Stream.of(scenario, system, verdict, words)
+                            .map(value -> URLEncoder.encode(value, StandardCharsets.UTF_8))
+                            .toArray());
+        }
+    }
 
     /**
      * Returns all entries. A run with damaged files is listed as unknown, so that the user can inspect and delete it.

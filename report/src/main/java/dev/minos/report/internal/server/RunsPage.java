@@ -30,14 +30,15 @@ public final class RunsPage {
         this.token = token;
     }
 
-    public String html() {
+    /** @param deleted the run whose deletion the page confirms; empty if there is none */
+    public String html(String deleted) {
         List<RunsIndex.Entry> found =
                 all.stream().filter(e -> e.matches(filter) && showsTheWords(e)).toList();
         Markup main = Markup.of(
                 """
                 <a class="skip" href="#runs">Skip to the runs</a>
                 <header class="top"><span class="brand">Minos</span> <span>runs</span></header>
-                <main><h1>{}</h1>{}{}
+                <main><h1>{}</h1>{}{}{}
                 <div class="scroll" tabindex="0" role="group" aria-label="Runs"><table id="runs">
                 <thead><tr><th scope="col">started</th><th scope="col">scenario</th><th scope="col">outcome</th>
                 <th scope="col">read modes</th><th scope="col" class="n">throughput (ops/s)</th>
@@ -47,6 +48,11 @@ public final class RunsPage {
                 all.isEmpty()
                         ? "No runs yet."
                         : Formats.count(found.size()) + " of " + Formats.count(all.size(), "run"),
+                Markup.when(
+                        !deleted.isEmpty(),
+                        Markup.of(
+                                "<p role=\"status\">The run <bdi>{}</bdi> was deleted.</p>",
+                                Formats.visible(deleted, 200))),
                 form(),
                 trends(found),
                 found.stream().limit(LISTED).map(this::row).toList(),
@@ -72,8 +78,7 @@ public final class RunsPage {
 
     private Markup select(String name, String chosen, Function<RunsIndex.Entry, String> field) {
         List<Markup> options = new ArrayList<>(List.of(Markup.of("<option value=\"\">all</option>")));
-        all.stream()
-                .map(field)
+        Stream.concat(all.stream().map(field), Stream.of(chosen))
                 .filter(value -> !value.isEmpty())
                 .distinct()
                 .sorted()
@@ -99,10 +104,10 @@ public final class RunsPage {
     private Markup row(RunsIndex.Entry entry) {
         return Markup.of("""
                 <tr>{}<td><a href="/run/{}/">files</a></td>
-                <td class="nowrap"><details><summary>delete</summary><form method="post" action="/delete">
+                <td class="nowrap"><details><summary>delete</summary><form method="post" action="/delete?{}">
                 <input type="hidden" name="token" value="{}"><input type="hidden" name="run" value="{}">
                 <button>Delete permanently</button></form></details></td></tr>
-                """, cells(entry), address(entry.path()), token, entry.path());
+                """, cells(entry), address(entry.path()), filter.query(), token, entry.path());
     }
 
     private static Markup cells(RunsIndex.Entry entry) {

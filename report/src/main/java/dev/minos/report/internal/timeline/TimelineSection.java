@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The timeline of one history, with the data that {@code timeline-data.js} reads. Times are microseconds, or -1 if unknown. */
@@ -244,6 +245,7 @@ public final class TimelineSection {
         fields.put(
                 "label",
                 i -> label(Objects.requireNonNull(excerpts.get(history.key(i))).in(history.operation(i))));
+        fields.put("hashes", i -> hashes(history.operation(i)));
         fields.put("age", i -> ageMicros.getOrDefault(history.index(i), -1L));
         fields.put("mode", i -> text(history.mode(i)));
         fields.put("node", i -> text(history.node(i)));
@@ -259,6 +261,14 @@ public final class TimelineSection {
         fields.forEach(
                 (name, field) -> columns.put(name, rows.stream().map(field).iterator()));
         return columns;
+    }
+
+    /** Returns the hash of each text that a label may abridge, so that a reader can search for it. */
+    private static List<Integer> hashes(Operation op) {
+        return Stream.of(op.argument(), op.expected(), op.result(), op.actual())
+                .filter(value -> value instanceof String text && text.length() > Formats.VALUE_LENGTH / 2)
+                .map(Objects::hashCode)
+                .toList();
     }
 
     private static String label(Operation op) {

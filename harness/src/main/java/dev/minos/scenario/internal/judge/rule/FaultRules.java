@@ -47,7 +47,7 @@ final class FaultRules {
         return Effect.UNTESTED
                 .ofAll(run.policy().holdsToPlan() ? outcomes.late() : List.of())
                 .and(
-                        run.policy().toleratesHealingByHand()
+                        run.policy().toleratesHealingByHand() || run.interrupted()
                                 ? Notes.remark(
                                         cutShort.stream().map(one -> one + ".").collect(Collectors.joining(" ")))
                                 : Effect.UNTESTED.ofAll(cutShort));

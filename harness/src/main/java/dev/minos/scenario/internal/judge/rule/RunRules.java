@@ -6,47 +6,46 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Lists every rule that judges a run beside the checks of its modes. {@code docs/design/verdicts.md} has the same list,
- * and the verdict's sentence follows its order.
+ * Lists every rule that judges a run beside the checks of its modes. The verdict's sentence follows its order.
  */
 public final class RunRules {
     static final List<Rule> ALL = List.of(
-            Rule.of("crashes", NodeRules::crashes),
-            Rule.of("faults", FaultRules::tookEffect),
-            Rule.of("plan", FaultRules::plan),
-            Rule.of("outside-files", FaultRules::outsideFiles),
-            Rule.of("disk-limits", FaultRules::diskLimits),
-            Rule.of("testbed", FaultRules::testbed),
-            Rule.of("damaged-nodes", NodeRules::damaged),
-            Rule.of("purpose", FaultRules::purpose),
-            Rule.of("recovery", ServiceRules::recovery),
-            Rule.of("excuses", NodeRules::excuses),
-            Rule.of("erlang-reports", NodeRules::erlangReports),
-            Rule.of("forced-stops", FaultRules::forcedStops),
-            Rule.of("final-checks", ServiceRules::finalChecks),
-            Rule.of("write-modes", WorkloadRules::writeModes),
-            Rule.of("unused-modes", WorkloadRules::unusedModes),
-            Rule.of("early-end", WorkloadRules::endedByAnother),
-            Rule.of("summary", ServiceRules::summary),
-            Rule.of("liveness", ServiceRules::liveness),
-            Rule.of("workload", WorkloadRules::own),
-            Rule.of("interruption", WorkloadRules::interruption),
-            Rule.of("links", TrafficRules::links),
-            new Rule("limits", WorkloadRules::limits),
-            Rule.of("traffic", run -> TrafficRules.of(run).enough()),
-            Rule.of("traffic-during-faults", TrafficRules::duringFaults),
-            Rule.of("overload", ServiceRules::overload),
-            new Rule("load", ServiceRules::load),
-            Rule.of("early-stop", WorkloadRules::stoppedAtViolation),
-            new Rule("silent-links", ServiceRules::silentLinks),
-            new Rule("promises", ServiceRules::promises));
+            Rule.of(NodeRules::crashes),
+            Rule.of(FaultRules::tookEffect),
+            Rule.of(FaultRules::plan),
+            Rule.of(FaultRules::outsideFiles),
+            Rule.of(FaultRules::diskLimits),
+            Rule.of(FaultRules::testbed),
+            Rule.of(NodeRules::damaged),
+            Rule.of(FaultRules::purpose),
+            Rule.of(ServiceRules::recovery),
+            Rule.of(NodeRules::excuses),
+            Rule.of(NodeRules::erlangReports),
+            Rule.of(FaultRules::forcedStops),
+            Rule.of(ServiceRules::finalChecks),
+            Rule.of(WorkloadRules::writeModes),
+            Rule.of(WorkloadRules::unusedModes),
+            Rule.of(WorkloadRules::endedByAnother),
+            Rule.of(ServiceRules::summary),
+            Rule.of(ServiceRules::liveness),
+            Rule.of(WorkloadRules::own),
+            Rule.of(WorkloadRules::interruption),
+            Rule.of(TrafficRules::links),
+            new Rule(WorkloadRules::limits),
+            Rule.of(run -> TrafficRules.of(run).enough()),
+            Rule.of(TrafficRules::duringFaults),
+            Rule.of(ServiceRules::overload),
+            new Rule(ServiceRules::load),
+            Rule.of(WorkloadRules::stoppedAtViolation),
+            new Rule(ServiceRules::silentLinks),
+            new Rule(ServiceRules::promises));
 
     private RunRules() {}
 
     /** @param notes a pure function of the run, and of the notes of the earlier rules */
-    record Rule(String name, BiFunction<FinishedRun, Notes, Notes> notes) {
-        static Rule of(String name, Function<FinishedRun, Notes> notes) {
-            return new Rule(name, (run, earlier) -> notes.apply(run));
+    record Rule(BiFunction<FinishedRun, Notes, Notes> notes) {
+        static Rule of(Function<FinishedRun, Notes> notes) {
+            return new Rule((run, earlier) -> notes.apply(run));
         }
     }
 

@@ -121,10 +121,15 @@ public final class Verdicts {
             return everyFailure(broken, seen);
         }
         if (seen.has(Effect.INTERRUPTED)) {
+            String found = modes.stream()
+                    .filter(mode -> mode.verdict() == ModeResult.Word.VIOLATED)
+                    .map(Verdicts::status)
+                    .collect(Collectors.joining(", "));
             return verdict(
                     Conclusion.UNKNOWN,
                     Cause.INTERRUPTED,
-                    "the run was interrupted; no violation was found before that");
+                    "the run was interrupted; "
+                            + (found.isEmpty() ? "no violation was found before that" : "until then, " + found));
         }
         if (seen.has(Effect.TESTBED_FAILED)) {
             return verdict(
@@ -146,11 +151,12 @@ public final class Verdicts {
         return verdict(
                 Conclusion.EXPECTED,
                 Cause.NONE,
-                modes.stream()
-                        .map(mode -> mode.mode() + ": "
-                                + ModeStatus.of(mode, false, Conclusion.EXPECTED)
-                                        .text())
-                        .collect(Collectors.joining(", ", "as expected; ", "")));
+                modes.stream().map(Verdicts::status).collect(Collectors.joining(", ", "as expected; ", "")));
+    }
+
+    private static String status(ModeResult mode) {
+        return mode.mode() + ": "
+                + ModeStatus.of(mode, false, Conclusion.EXPECTED).text();
     }
 
     private static List<ModeResult> broken(List<ModeResult> modes) {
@@ -201,8 +207,7 @@ public final class Verdicts {
         return modes.stream()
                 .filter(mode -> mode.verdict() == ModeResult.Word.KEPT && mode.met())
                 .filter(mode -> !recorded.notes().has(Effect.UNTESTED))
-                .map(mode -> "; " + mode.mode() + ": "
-                        + ModeStatus.of(mode, false, Conclusion.EXPECTED).text())
+                .map(mode -> "; " + status(mode))
                 .collect(Collectors.joining());
     }
 

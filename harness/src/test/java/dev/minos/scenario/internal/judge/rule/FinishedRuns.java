@@ -1,5 +1,7 @@
 package dev.minos.scenario.internal.judge.rule;
 
+import dev.minos.fault.Evidence;
+import dev.minos.fault.FaultLog;
 import dev.minos.history.History;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.OnlineResult;
@@ -22,6 +24,7 @@ import dev.minos.system.internal.spi.Promises;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Builds a finished run in which nothing is wrong but what a test sets. */
 public final class FinishedRuns {
@@ -30,6 +33,7 @@ public final class FinishedRuns {
     private final Scenario scenario;
     private final Traffic traffic;
 
+    private final FaultOutcomes outcomes = new FaultOutcomes(false);
     boolean interrupted;
     List<Note> doubtful = List.of();
     List<String> processDeaths = List.of();
@@ -43,11 +47,28 @@ public final class FinishedRuns {
         return new FinishedRuns(scenario, traffic);
     }
 
+    public FinishedRuns stoppedAfterHealing(String fault) {
+        interrupted = true;
+        outcomes.add(new FaultLog.Entry(
+                1,
+                1,
+                1,
+                FaultLog.Phase.HEALED,
+                fault,
+                fault,
+                List.of(),
+                List.of("n1"),
+                new Evidence(true, new TreeMap<>()),
+                FaultOutcomes.BY_HAND,
+                null));
+        return this;
+    }
+
     /** The notes of all rules. */
     public Notes judged() {
         ClusterFacts cluster = new ClusterFacts(
                 NODES,
-                new FaultOutcomes(false),
+                outcomes,
                 new ClusterFacts.Crashes(List.of(), doubtful, List.of(), List.of(), processDeaths, true),
                 List.of(),
                 List.of(),

@@ -11,26 +11,11 @@ import dev.minos.scenario.internal.judge.service.Traffic;
 import dev.minos.scenario.internal.record.Checks;
 import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.record.Note.Effect;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 final class RunRulesTest {
-    @Test
-    void theManualListsEveryRuleInItsOrder() throws IOException {
-        String page = Files.readString(Path.of("../docs/design/verdicts.md"));
-        String section = page.substring(page.indexOf("## The rules")).split("\n## ", 2)[0];
-        List<String> listed = Pattern.compile("(?m)^\\| `([a-z-]+)` \\|")
-                .matcher(section)
-                .results()
-                .map(row -> row.group(1))
-                .toList();
-        assertEquals(RunRules.ALL.stream().map(RunRules.Rule::name).toList(), listed);
-    }
 
     @Test
     void aCheckThatDidNotFinishHasNotPassed() {

@@ -430,4 +430,19 @@ final class VerdictsTest {
             draft.expectations = Map.of("consistent", expectation);
         });
     }
+
+    @Test
+    void anInterruptedRunNamesTheViolationsThatItToleratedAndAHealingByHand() {
+        List<ModeResult> found = List.of(mode(Expectation.VIOLATION, ModeResult.Word.VIOLATED));
+        FinishedRuns stopped = FinishedRuns.of(scenario(Expectation.VIOLATION), traffic(BUSY));
+
+        RunVerdict verdict = Verdicts.of(
+                found,
+                RunRecord.NONE.with(stopped.stoppedAfterHealing("pause n1").judged()));
+
+        assertEquals(Conclusion.UNKNOWN, verdict.conclusion());
+        assertEquals(
+                "The run was interrupted; until then, consistent: violated (expected). 'pause n1' was healed by hand, on the live page.",
+                verdict.sentence());
+    }
 }
