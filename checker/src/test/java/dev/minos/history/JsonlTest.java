@@ -233,6 +233,19 @@ class JsonlTest {
     }
 
     @Test
+    void aGzipFileIsRefusedAtTheLineWhereItIsCut() throws IOException {
+        ByteArrayOutputStream cut = new ByteArrayOutputStream();
+        Path file = directory.resolve("cut.jsonl.gz");
+        try (GZIPOutputStream zip = new GZIPOutputStream(cut, true)) {
+            zip.write(("\n".repeat(40) + "{\"process\":").getBytes(StandardCharsets.UTF_8));
+            zip.flush();
+            Files.write(file, cut.toByteArray());
+        }
+        HistoryFormatException refusal = assertThrows(HistoryFormatException.class, () -> Histories.read(file));
+        assertEquals(41, refusal.line(), refusal.getMessage());
+    }
+
+    @Test
     void gzippedFilesAreRead() throws IOException {
         Path file = directory.resolve("history.jsonl.gz");
         try (var out = new GZIPOutputStream(Files.newOutputStream(file))) {

@@ -16,7 +16,9 @@ import dev.minos.history.internal.text.TextInput;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.ref.SoftReference;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -362,6 +364,26 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
      */
     static HistoryFormatException damaged(Path file, IOException e) {
         String how = e instanceof EOFException ? "it ends too early" : "its data is corrupt";
-        return new HistoryFormatException(file.toString(), 1, "a damaged gzip file: " + how);
+        return new HistoryFormatException(file.toString(), lineOfDamage(file), "a damaged gzip file: " + how);
+    }
+
+    /** Unpacks the file again, because the readers take whole blocks, and lose the lines of the damaged one. */
+    private static long lineOfDamage(Path file) {
+        long line = 1;
+        if (!Files.isRegularFile(file)) {
+            return line;
+        }
+        try (InputStream raw = Files.newInputStream(file);
+                InputStream in = new GZIPInputStream(new BufferedInputStream(raw))) {
+            byte[] block = new byte[1 << 13];
+            for (int count = in.read(block); count >= 0; count = in.read(block)) {
+                for (int at = 0; at < count; at++) {
+                    line += block[at] == '\n' ? 1 : 0;
+                }
+            }
+            return line;
+        } catch (IOException damage) {
+            return line;
+        }
     }
 }
