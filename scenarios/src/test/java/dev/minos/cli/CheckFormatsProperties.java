@@ -142,7 +142,7 @@ class CheckFormatsProperties {
             write [['write','ann']];write [['read','bo']];read [['read','bo']]  | ^0$
             write [4,[['w',1,2]]];write [4,[['r',1,3]]];read [4,[['r',1,3]]]    | ^0$
             write [['write',1]];write [['read',1]];read [['read',2]]            | ^1
-            write [4,[['w',1,2]]];read [4,[['w',1,3]]];read [4,[['r',1,3]]]     | ^64.*step that writes
+            write [4,[['w',1,2]]];read [4,[['w',1,3]]];read [4,[['r',1,3]]]     | ^65.*step that writes
             """)
     void everyFormatGetsTheRightResult(String history, String pattern) throws IOException {
         List<String> operations = List.of(history.split(";", -1));
@@ -196,7 +196,8 @@ class CheckFormatsProperties {
                     + output.toString()
                             .lines()
                             .filter(line -> line.matches(" *(warning|hint|minos|unknown):.*"))
-                            .map(line -> line.replace(file.toString(), "").replaceAll("index \\d+|FIELD:[\\w-]+", ""))
+                            .map(line -> line.replace(file.toString(), "")
+                                    .replaceAll("(?<=^minos: ):\\d+|index \\d+|FIELD:[\\w-]+", ""))
                             .collect(Collectors.joining());
         } finally {
             Files.delete(file);

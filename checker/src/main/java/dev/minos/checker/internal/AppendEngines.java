@@ -8,6 +8,7 @@ import dev.minos.checker.internal.generic.ModelSearch;
 import dev.minos.checker.internal.generic.PrefixModel;
 import dev.minos.checker.internal.model.AppendModel;
 import dev.minos.checker.internal.model.ConfiguredModel;
+import dev.minos.checker.internal.model.UnfitDataException;
 import dev.minos.checker.internal.monitor.AppendMonitor;
 import dev.minos.checker.internal.monitor.Monitor;
 import dev.minos.checker.internal.monitor.Replay;
@@ -48,7 +49,9 @@ public final class AppendEngines extends Engines {
             }
         }
         if (appended && read >= 0 && history.values().get(history.result(read)) instanceof Collection<?> list) {
-            throw new IllegalArgumentException(
+            throw new UnfitDataException(
+                    history.index(read),
+                    true,
                     "the read of the model kv-append returns a string, but this one returned "
                             + Phrases.shortened(Phrases.value(list)) + " (index " + history.index(read)
                             + "); join its elements into one string, or record transactions for the model list-append");

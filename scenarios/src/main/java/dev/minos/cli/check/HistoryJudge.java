@@ -2,6 +2,7 @@ package dev.minos.cli.check;
 
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.internal.interpret.ModelChoice;
+import dev.minos.checker.internal.model.UnfitDataException;
 import dev.minos.checker.txn.MalformedTransactionException;
 import dev.minos.history.Format;
 import dev.minos.history.History;
@@ -174,7 +175,12 @@ public record HistoryJudge(
                     ? new GuessingReader(source).guessLayout()
                     : List.of();
             boolean helps = !guess.isEmpty() && !attempt(content, joined, guess).isEmpty();
-            throw !helps ? e : new IllegalArgumentException(e.getMessage() + FieldRule.advice(guess), e);
+            String problem = e.getMessage() + (helps ? FieldRule.advice(guess) : "");
+            long line = e instanceof UnfitDataException unfit ? unfit.lineIn(history) : 0;
+            if (line > 0) {
+                throw history.origin().sources().refusal(file.toString(), line, problem);
+            }
+            throw helps ? new IllegalArgumentException(problem, e) : e;
         }
         List<JudgedMode> modes = found.modes();
         List<String> notes = new ArrayList<>(history.notes());

@@ -2,6 +2,7 @@ package dev.minos.checker.internal.invariant;
 
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.model.UnfitDataException;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -72,7 +73,9 @@ public final class CounterBounds implements Invariant {
         if (value instanceof Long || value instanceof BigInteger) {
             return value instanceof BigInteger big ? big : BigInteger.valueOf((Long) value);
         }
-        throw new IllegalArgumentException(
+        throw new UnfitDataException(
+                history.index(op),
+                isRead(history, op),
                 "a counter takes integers, not " + Phrases.value(value) + " (index " + history.index(op) + ")");
     }
 

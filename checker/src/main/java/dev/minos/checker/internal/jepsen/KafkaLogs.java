@@ -12,6 +12,7 @@ import dev.minos.checker.internal.invariant.Invariant;
 import dev.minos.checker.internal.invariant.Invariant.Result;
 import dev.minos.checker.internal.invariant.Tally;
 import dev.minos.checker.internal.jepsen.KeyLog.Sighting;
+import dev.minos.checker.internal.model.UnfitDataException;
 import dev.minos.checker.internal.order.IntList;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
@@ -47,7 +48,9 @@ public final class KafkaLogs implements Invariant {
             int first = sends[message];
             sends[message] = op;
             if (first >= 0) {
-                throw new IllegalArgumentException(
+                throw new UnfitDataException(
+                        history.index(op),
+                        false,
                         "the model kafka needs distinct messages in each key, but the sends at"
                                 + " index " + history.index(first) + " and " + history.index(op) + " both have "
                                 + Tally.text(values.sent()));

@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.jepsen;
 
 import dev.minos.checker.internal.invariant.Tally;
+import dev.minos.checker.internal.model.UnfitDataException;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import java.util.ArrayList;
@@ -56,10 +57,11 @@ record LogOperation(
         try {
             return read(operation);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
+            throw new UnfitDataException(
+                    operation.index(),
+                    false,
                     "the model kafka cannot read " + e.getMessage() + " in the " + operation.f() + " at index "
-                            + operation.index() + "; its value must be " + SHAPES.get(operation.f()),
-                    e);
+                            + operation.index() + "; its value must be " + SHAPES.get(operation.f()));
         }
     }
 

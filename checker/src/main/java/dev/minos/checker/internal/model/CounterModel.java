@@ -6,6 +6,7 @@ import dev.minos.checker.internal.Engines;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -75,9 +76,13 @@ public final class CounterModel implements BuiltInModel<Long> {
         if (operation.argument() instanceof Long amount
                 && amount != 1
                 && !(amount == -1 && operation.f().equals("dec"))) {
-            throw new IllegalArgumentException("the " + operation.f()
-                    + " of a counter changes it by 1, but this one has the value " + amount + " (index "
-                    + operation.index() + "); record other amounts as add, or name a result with --field output=FIELD");
+            throw new UnfitDataException(
+                    operation.index(),
+                    false,
+                    "the " + operation.f()
+                            + " of a counter changes it by 1, but this one has the value " + amount + " (index "
+                            + operation.index()
+                            + "); record other amounts as add, or name a result with --field output=FIELD");
         }
         return 1;
     }
@@ -90,7 +95,9 @@ public final class CounterModel implements BuiltInModel<Long> {
         if (value instanceof Long number) {
             return number;
         }
-        throw new IllegalArgumentException(
+        throw new UnfitDataException(
+                operation.index(),
+                !Objects.equals(value, operation.argument()),
                 "a counter takes integers, not " + Phrases.value(value) + " (index " + operation.index() + ")");
     }
 

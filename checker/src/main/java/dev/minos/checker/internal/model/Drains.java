@@ -37,8 +37,11 @@ public final class Drains {
         if (drain.result() == null) {
             return List.of();
         }
-        throw new IllegalArgumentException("a drain returns the list of the elements that it dequeued, not "
-                + Phrases.value(drain.result()) + " (index " + drain.index() + ")");
+        throw new UnfitDataException(
+                drain.index(),
+                true,
+                "a drain returns the list of the elements that it dequeued, not " + Phrases.value(drain.result())
+                        + " (index " + drain.index() + ")");
     }
 
     /**

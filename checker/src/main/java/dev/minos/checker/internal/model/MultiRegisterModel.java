@@ -194,9 +194,13 @@ public final class MultiRegisterModel implements BuiltInModel<Map<Object, @Nulla
             fits = answered.get(i).answers(asked.get(i));
         }
         if (!fits) {
-            throw new IllegalArgumentException("the response to a txn must be the same list with the values read, not "
-                    + Phrases.value(operation.result()) + " to " + Phrases.value(operation.argument()) + " (index "
-                    + operation.index() + ")");
+            throw new UnfitDataException(
+                    operation.index(),
+                    true,
+                    "the response to a txn must be the same list with the values read, not "
+                            + Phrases.value(operation.result()) + " to " + Phrases.value(operation.argument())
+                            + " (index "
+                            + operation.index() + ")");
         }
         return answered;
     }
@@ -207,16 +211,22 @@ public final class MultiRegisterModel implements BuiltInModel<Map<Object, @Nulla
             throw malformed(operation);
         }
         if (operation.f().equals(Operation.READ) && !steps.stream().allMatch(Step::reads)) {
-            throw new IllegalArgumentException(
+            throw new UnfitDataException(
+                    operation.index(),
+                    !Objects.equals(value, operation.argument()),
                     "the read at index " + operation.index() + " has a step that writes; record it as a txn");
         }
         return steps;
     }
 
     private static IllegalArgumentException malformed(Operation operation) {
-        return new IllegalArgumentException("a txn is a list of [f register value] with f read or write, not "
-                + Phrases.value(operation.f().equals(Operation.READ) ? operation.result() : operation.argument())
-                + " (index " + operation.index() + ")");
+        return new UnfitDataException(
+                operation.index(),
+                operation.f().equals(Operation.READ),
+                "a txn is a list of [f register value] with f read or write, not "
+                        + Phrases.value(
+                                operation.f().equals(Operation.READ) ? operation.result() : operation.argument())
+                        + " (index " + operation.index() + ")");
     }
 
     @Override

@@ -40,10 +40,14 @@ public final class Responses {
     static void requireNoResult(Model<?> model, Operation operation, String advice) {
         Object result = operation.result();
         if (result != null && !result.equals(operation.argument()) && !result.equals("")) {
-            throw new IllegalArgumentException("the " + operation.f() + " of the model " + model.name()
-                    + " returns nothing, but this one returned " + Phrases.shortened(Phrases.value(result)) + " (index "
-                    + operation.index()
-                    + "); " + advice);
+            throw new UnfitDataException(
+                    operation.index(),
+                    true,
+                    "the " + operation.f() + " of the model " + model.name()
+                            + " returns nothing, but this one returned " + Phrases.shortened(Phrases.value(result))
+                            + " (index "
+                            + operation.index()
+                            + "); " + advice);
         }
     }
 

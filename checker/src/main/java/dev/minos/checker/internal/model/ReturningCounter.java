@@ -44,9 +44,13 @@ public record ReturningCounter(boolean returnsNew) implements BuiltInModel<Long>
     /** The value of the counter just before an operation that succeeded. */
     public long found(Operation operation) {
         if (operation.result() == null && !observes(operation)) {
-            throw new IllegalArgumentException("the " + operation.f() + " of the model " + name() + " returns the "
-                    + (returnsNew ? "new" : "previous") + " value, but this one returned nothing (index "
-                    + operation.index() + "); name its field with --field output=FIELD, or use --model counter");
+            throw new UnfitDataException(
+                    operation.index(),
+                    true,
+                    "the " + operation.f() + " of the model " + name() + " returns the "
+                            + (returnsNew ? "new" : "previous") + " value, but this one returned nothing (index "
+                            + operation.index()
+                            + "); name its field with --field output=FIELD, or use --model counter");
         }
         long result = CounterModel.number(operation.result(), operation);
         return returnsNew ? result - CounterModel.amount(this, operation) : result;
