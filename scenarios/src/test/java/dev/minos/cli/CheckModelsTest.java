@@ -145,7 +145,7 @@ class CheckModelsTest {
 
     @Test
     void elementsThatNoReadFollowsMakeAPassDoubtful() throws IOException {
-        history("0 add 4 ok 4", "1 read nil ok #{4}", "0 add 5 ok 5", "0 add 6 fail 6", "1 read nil fail nil");
+        history("0 add 4 ok 4", "1 read nil ok #{4}", "0 add 5 ok 5", "0 add 6 fail 6", "1 read nil info nil");
         check(0, "--model", "set-full");
         assertSays("warning: the last successful read began before 1 element had been acknowledged or seen");
         history("0 add 4 ok 4", "0 add 6 info 6", "1 read nil ok #{4}");

@@ -50,15 +50,16 @@ final class Acknowledgements {
     static @Nullable Doubt ofFields(Question question) {
         for (FieldWords field : FieldWords.ofResponses(question.history)) {
             Map<String, BitSet> byWord = field.byWord(question.history, FieldWords.MOST_WORDS);
-            if (byWord.size() < 2 && !byWord.containsKey("false")) {
+            if ((byWord.size() < 2 && !byWord.containsKey("false")) || CounterResults.mayBeResults(question, field)) {
                 continue;
             }
             Set<String> usual = field.usual(question);
-            if (field.isContext(question, usual)) {
+            boolean isContext = field.isContext(question, usual);
+            if (isContext && !field.mayRespondToQueries(question)) {
                 continue;
             }
             Acknowledgements words = new Acknowledgements(question, field, byWord, usual);
-            Doubt doubt = byWord.size() < 2 || usual.size() > 1 ? null : words.refusal(Doubt.Kind.FIELDS);
+            Doubt doubt = isContext || byWord.size() < 2 || usual.size() > 1 ? null : words.refusal(Doubt.Kind.FIELDS);
             doubt = doubt == null ? words.ofEchoes(byWord) : doubt;
             if (doubt != null) {
                 return doubt;

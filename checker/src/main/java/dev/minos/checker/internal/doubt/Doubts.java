@@ -70,6 +70,7 @@ public final class Doubts {
             new Rule(UNUSED_RESULTS, INVALID, Acquittals::ofResultsAlone),
             new Rule(FIELDS, VALID, FileReadings::reverse),
             new Rule(FIELDS, VALID, KeyReadings::ofPass),
+            new Rule(FIELDS, VALID, CounterResults::ofPass),
             new Rule(FIELDS, VALID, Acknowledgements::ofFields),
             Rule.of(FIELDS, VALID, FileReadings::unexplained),
             new Rule(FAILED_OPERATIONS, VALID, FailedOperations::responses),

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Models ignore failed operations, but many tests record a response such as "not found" as an error. An error is a
  * fault if an update has it beside a stated {@code info}, or if two of three signs agree: writes share it, a key
- * outlives it, and the history reports absence in another way. A bare {@code fail} needs only the first sign. This
+ * outlives it, and the history reports absence in another way. A bare {@code fail} is such an error too. This
  * class checks a pass again with every other error as a response.
  */
 final class FailedOperations {
@@ -120,8 +120,7 @@ final class FailedOperations {
             if (field.saysTimeout(group.nextSetBit(0))) {
                 faults.or(group);
             } else if (!updates.isEmpty()) {
-                boolean isSettled = updates.stream()
-                        .anyMatch(op -> isStatedInfo(op) || (word.isEmpty() && history.ground(op) != Ground.FLAG));
+                boolean isSettled = updates.stream().anyMatch(this::isStatedInfo);
                 (isSettled ? faults : shared).or(group);
                 add(field, unacknowledged(group), Meaning.OK);
             }

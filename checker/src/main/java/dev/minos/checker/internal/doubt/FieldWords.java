@@ -29,10 +29,13 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
 
     static final FieldWords FALSE_OUTCOME = new FieldWords("outcome", false, op -> "false");
 
-    /** Returns the fields that the reader did not use, as the invocations have them. */
-    static List<FieldWords> ofRequests(History history) {
+    /** Returns the fields that the reader did not use, as the invocations have them, or else the completions. */
+    static List<FieldWords> ofOperations(History history) {
         return unused(history).stream()
-                .map(field -> new FieldWords(field.name(), true, op -> field.at(history.invokedRecord(op))))
+                .map(field -> new FieldWords(field.name(), true, op -> {
+                    String word = field.at(history.invokedRecord(op));
+                    return word.isEmpty() && history.endedRecord(op) >= 0 ? field.at(history.endedRecord(op)) : word;
+                }))
                 .toList();
     }
 
@@ -156,6 +159,18 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
         boolean followTime() {
             return !comeBack || areRare;
         }
+    }
+
+    /**
+     * Returns whether a field that looks like context may be a response to queries. A rare response follows the time
+     * or the process too, but circumstances also change for writes, or have more words than "found" and "not found".
+     */
+    boolean mayRespondToQueries(Question question) {
+        HistoryFacts evidence = question.evidence();
+        BitSet writes = evidence.where(op -> evidence.role(op) == HistoryFacts.Role.WRITE && words.apply(op) != null);
+        BitSet answered = evidence.where(op -> evidence.returnsData(op) && !at(op).isEmpty());
+        return writes.stream().mapToObj(this::at).distinct().count() < 2
+                && answered.stream().mapToObj(this::at).distinct().count() <= 2;
     }
 
     /**

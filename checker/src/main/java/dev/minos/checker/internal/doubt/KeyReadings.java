@@ -59,9 +59,15 @@ record KeyReadings(Question question, FieldWords field, String yes, String no) {
                     FieldRule.option(List.of("key=" + file.nameOf("value"))),
                     Doubt.Kind.FIELDS.option()));
         }
-        for (FieldWords field : FieldWords.ofRequests(history)) {
+        for (FieldWords field : FieldWords.ofOperations(history)) {
             if (mayBeKey(question, field)) {
-                String yes = hasKeys ? "join both into one key" : FieldRule.option(List.of("key=" + field.name()));
+                boolean hasGaps = IntStream.range(0, history.size())
+                        .anyMatch(op -> field.at(op).isEmpty());
+                String yes = hasKeys
+                        ? "join both into one key"
+                        : hasGaps
+                                ? "record it as the key of every operation"
+                                : FieldRule.option(List.of("key=" + field.name()));
                 found.add(new KeyReadings(question, field, yes, FieldRule.option(List.of("ignore=" + field.name()))));
             }
         }
@@ -97,7 +103,8 @@ record KeyReadings(Question question, FieldWords field, String yes, String no) {
         Set<String> withData = new HashSet<>();
         for (int op = 0; op < history.size(); op++) {
             String content = field.at(op);
-            if (content.matches("|true|false")) {
+            // An empty field may stand for a default, but a sparse field would refute nearly every pass.
+            if (content.matches("true|false") || (content.isEmpty() && !question.isViolated())) {
                 return false;
             }
             (evidence.role(op) == Role.QUERY ? ofQueries : ofUpdates).add(content);
@@ -117,18 +124,26 @@ record KeyReadings(Question question, FieldWords field, String yes, String no) {
                         && 2 * ofQueries.size() <= history.size();
     }
 
-    /** An operation without the field may concern any key, so it is left out, and so are the reads of its value. */
+    /**
+     * Returns whether the operation may concern any key. Where a successful operation leaves an unused field empty,
+     * that is a key like any other.
+     */
+    private boolean isUnplaced(int op) {
+        return field.at(op).isEmpty() && !(field.isUnused() && question.history.outcome(op) == Outcome.OK);
+    }
+
+    /** Returns the history with this key. It leaves out the operations that may concern any key, and the reads of their values. */
     History history() {
         History history = question.history;
         BitSet unplaced = new BitSet();
         IntStream.range(0, history.size())
-                .filter(op -> field.at(op).isEmpty() && history.outcome(op) != Outcome.FAIL)
+                .filter(op -> isUnplaced(op) && history.outcome(op) != Outcome.FAIL)
                 .filter(op -> question.evidence().role(op) != Role.QUERY)
                 .forEach(op -> unplaced.set(history.argument(op)));
         History keyed = history.withKeys(
                 op -> history.key(op) == History.NONE ? field.at(op) : List.of(history.key(op), field.at(op)));
         BitSet omitted = question.evidence()
-                .where(op -> field.at(op).isEmpty()
+                .where(op -> isUnplaced(op)
                         || (question.evidence().role(op) == Role.QUERY && unplaced.get(history.result(op))));
         return omitted.isEmpty()
                 ? keyed

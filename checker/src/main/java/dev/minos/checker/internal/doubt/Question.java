@@ -26,6 +26,9 @@ final class Question {
 
     private static final int FACTOR = 3;
 
+    /** The time to minimize what refutes a pass. A question cites that, so it must not depend on where the clock stops. */
+    private static final Duration MINIMIZING = Duration.ofSeconds(1);
+
     private static final CheckResult UNFIT = CheckResult.unknown("the reading does not fit the model");
 
     final History history;
@@ -78,7 +81,7 @@ final class Question {
         return model != null && !model.isBuiltIn();
     }
 
-    /** Returns the options for one trial, which raises no doubts of its own and needs no minimal counterexample. */
+    /** Returns the options for one trial, which raises no doubts of its own. */
     CheckOptions brief() {
         Duration left = options.timeout().minusNanos(System.nanoTime() - startNanos);
         Duration wanted = isViolated() ? Collections.max(List.of(LEAST, checking.multipliedBy(FACTOR))) : left;
@@ -87,7 +90,9 @@ final class Question {
         CheckOptions quiet = isViolated()
                 ? options.ignoringDoubts()
                 : options.ignoring(Doubt.Kind.ofReading()).ignoring(Doubt.Kind.NOTHING_OBSERVED);
-        return quiet.withEngine(Engine.AUTO).withGracePeriod(Duration.ZERO).withTimeout(limit);
+        return quiet.withEngine(Engine.AUTO)
+                .withGracePeriod(isViolated() ? Duration.ZERO : MINIMIZING)
+                .withTimeout(limit);
     }
 
     /**

@@ -67,6 +67,10 @@ public final class JepsenEvents {
 
     private final IsoTime.Parser isoTimes = new IsoTime.Parser();
     private int indexed;
+    /** True if a rule names the key, which may then be only in the completions. */
+    private boolean namesKey;
+
+    private boolean hasKeyOfCompletion;
 
     /** Not null if the first event of a client is an abbreviated transaction. */
     private @Nullable AbbreviatedEvents abbreviated;
@@ -176,6 +180,11 @@ public final class JepsenEvents {
         return FIELDS.contains(name) || name.startsWith(FENCE) || name.equals("err") || name.equals("exception");
     }
 
+    /** Lets a completion give the key that its invocation lacks. */
+    void acceptKeysOfCompletions() {
+        namesKey = true;
+    }
+
     HistoryDraft draft() {
         return to;
     }
@@ -187,6 +196,9 @@ public final class JepsenEvents {
     HistoryDraft build() {
         if (abbreviated != null) {
             abbreviated.replay(this::addInOrder, to::note);
+        }
+        if (hasKeyOfCompletion) {
+            KeyFields.requireAll(to.columns);
         }
         if (keyFields != null && keys == ReadOptions.Keys.NONE) {
             keyFields.settle();
@@ -407,6 +419,10 @@ public final class JepsenEvents {
     }
 
     private void compareKeyField(int open, Raw raw) {
+        if (namesKey && raw.key != null && to.columns.key.get(open) == History.NONE) {
+            to.columns.key.set(open, to.keys.intern(raw.key));
+            hasKeyOfCompletion = true;
+        }
         if (hasKey(open, raw.key)) {
             return;
         }

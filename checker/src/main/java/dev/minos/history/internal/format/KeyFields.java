@@ -29,6 +29,17 @@ final class KeyFields {
         otherKey = otherKey == null ? error : otherKey;
     }
 
+    /** Refuses an operation without a key where completions give the keys, because it may concern any of them. */
+    static void requireAll(Columns columns) {
+        for (int i = 0; i < columns.size; i++) {
+            if (columns.key.get(i) == History.NONE) {
+                throw new BadInput(
+                        columns.invoked.get(i) + (long) columns.invokedLineShift.get(i),
+                        "other operations have a key in their completion, so this one needs one too");
+            }
+        }
+    }
+
     /** Keeps or removes the keys of all operations, and notes which. */
     void settle() {
         Columns columns = to.columns;

@@ -51,6 +51,9 @@ final class TableReading {
         this.isJoined = isJoined;
         events =
                 new JepsenEvents(options, format, !isJoined && mapping.has("expected"), isJoined || mapping.hasRules());
+        if (mapping.has("key")) {
+            events.acceptKeysOfCompletions();
+        }
     }
 
     /** Empties the table, which a syntax is filling, if it should not be kept. */

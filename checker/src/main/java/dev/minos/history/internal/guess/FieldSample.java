@@ -4,6 +4,8 @@ import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.Header;
+import dev.minos.history.internal.table.Cells;
+import dev.minos.history.internal.table.Field;
 import dev.minos.history.internal.table.Table;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,8 +27,20 @@ final class FieldSample {
 
     static FieldSample of(Table table, int mostRead) {
         FieldSample sample = new FieldSample();
-        for (int at = 0; at < Math.min(table.size(), mostRead) && sample.records.size() <= 5 * FIRST; at++) {
-            sample.add(table.record(at), at);
+        int read = 0;
+        for (; read < Math.min(table.size(), mostRead) && sample.records.size() <= 5 * FIRST; read++) {
+            sample.add(table.record(read), read);
+        }
+        // A field that is rare must get the meaning that it has in a short file.
+        for (String name : table.names().stream().limit(MOST_FIELDS).toList()) {
+            Field field = table.field(name);
+            int first = 0;
+            while (first < table.size() && Cells.isNull(field.code(first))) {
+                first++;
+            }
+            if (first >= read && first < table.size()) {
+                sample.add(table.record(first), first);
+            }
         }
         return sample;
     }

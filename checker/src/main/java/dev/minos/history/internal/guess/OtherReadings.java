@@ -1,20 +1,24 @@
 package dev.minos.history.internal.guess;
 
 import dev.minos.history.History;
+import dev.minos.history.Outcome;
 import dev.minos.history.internal.column.Origin;
 import dev.minos.history.internal.column.Origin.Field;
 import dev.minos.history.internal.column.Origin.Layout;
+import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.history.internal.format.HistoryFile.Naming;
 import dev.minos.history.internal.format.HistoryFile.Report;
 import dev.minos.history.internal.format.JepsenEvents;
 import dev.minos.history.internal.rows.Column;
+import dev.minos.history.internal.rows.Header;
 import dev.minos.history.internal.rows.Rows;
 import dev.minos.history.internal.table.Table;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -96,7 +100,35 @@ final class OtherReadings implements Origin.File {
             String question = "is a part of each operation in " + names + "?";
             layouts.add(new Layout(holdsOutcomes, "the check does not use " + names, question, guess));
         }
+        for (Field field : unused()) {
+            List<String> rule = List.of("output=" + field.name());
+            if (!guess.containsAll(rule) && holdsOtherResult(field)) {
+                String name = '"' + field.name() + '"';
+                layouts.add(new Layout(false, "the check does not use " + name, "is " + name + " the result?", rule));
+            }
+        }
         return layouts;
+    }
+
+    /** Whether the field has a documented name of outputs, and some query has a written value in it that is not its result. */
+    private boolean holdsOtherResult(Field field) {
+        if (!Header.plain(field.name()).matches("output|result")) {
+            return false;
+        }
+        Set<String> written = new HashSet<>();
+        Set<String> others = new HashSet<>();
+        for (int op = 0; op < history.size(); op++) {
+            if (!Functions.QUERIES.contains(history.f(op))) {
+                written.add(FieldRule.text(history.values().get(history.argument(op))));
+            } else if (history.outcome(op) == Outcome.OK) {
+                String content = field.at(history.endedRecord(op));
+                if (!content.isEmpty()
+                        && !content.equals(FieldRule.text(history.values().get(history.result(op))))) {
+                    others.add(content);
+                }
+            }
+        }
+        return others.stream().anyMatch(written::contains);
     }
 
     private List<String> guessedLayout() {

@@ -1,0 +1,122 @@
+package dev.minos.cli;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code minos check}: a verdict depends neither on the length of a file nor on whether it has rows or events. */
+class CheckReadingsTest {
+    /** An operation as two events: {@code [process f argument result/fields of both/fields of the completion]}. */
+    private static final Pattern OPERATION = Pattern.compile("\\[(\\d) (\\w+) (\\S+) ([^/]+)/([^/]*)/([^]]*)]");
+
+    private static void assertFinds(String pattern, String text, @Nullable String options) throws IOException {
+        String events = OPERATION
+                .matcher(text)
+                .replaceAll("{'process':$1,'type':'invoke','f':'$2','value':$3$5};"
+                        + "{'process':$1,'type':'ok','f':'$2','value':$4$5$6};");
+        List<String> words = options == null ? List.of() : List.of(options.split(" ", -1));
+        String output = ClientFiles.check(Map.of("h", events), "h", words);
+        assertTrue(Pattern.compile(pattern, Pattern.DOTALL).matcher(output).find(), output);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            12  |              |             | ,'hit':false | key is absent
+            12  |              | ,'hit':true | ,'hit':false | key is absent
+            12  | ,'hit':false | ,'hit':true | ,'hit':false | key is absent
+            600 |              |             | ,'result':1  | output=result
+            600 |              |             | ,'output':'gone' | output=output
+            """)
+    void aRareFieldOfReadsIsNoContext(int pairs, String ofWrites, String ofReads, String ofLast, String question)
+            throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (int value = 1; value <= pairs; value++) {
+            text.append("[1 write %1$d %1$d//%2$s][2 read null %1$d//%3$s]"
+                    .formatted(value, ofWrites == null ? "" : ofWrites, ofReads == null ? "" : ofReads));
+        }
+        String last = "[3 read null " + pairs + "//" + ofLast + "]";
+        assertFinds("^2.*" + question, text + last, null);
+        assertFinds("^2.*" + question, text + last + last, null);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            f,value,n,start,end;inc,,1,1,2;inc,,1,3,4;read,2,2,5,6                     | | ^2.*output=n.*add-and-get.*get-and-add
+            f,value,n,start,end;add,5,5,1,2;add,5,10,3,4;add,5,10,5,6;read,15,,7,8     | | ^2.*output=n
+            [1 inc null null//,'n':2][1 inc null null//,'n':1][1 read null 2//]        | | ^2.*output=n
+            f,value,n,start,end;inc,,1,1,2;inc,,1,3,4;read,2,2,5,6                     | --field output=n --model add-and-get | ^1
+            f,value,n,start,end;inc,,1,1,2;inc,,2,3,4;read,2,2,5,6                     | | ^0
+            f,value,n,start,end;inc,,0,1,2;inc,,1,3,4;read,2,,5,6                      | | ^0
+            [1 inc null null//,'n':1][1 inc null null//,'n':2][1 read null 2//]        | | ^0
+            [1 inc null null//,'n':907][1 inc null null//,'n':907][1 read null 2//]    | | ^0
+            """)
+    void anUnusedFieldMayHoldTheResultsOfACounter(String text, String options, String pattern) throws IOException {
+        assertFinds(pattern, text, options);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            f,key,db,value,start,end;put,k,,1,1,2;put,k,x,2,3,4;get,k,x,2,5,6;get,k,,1,7,8 | | ^2.*"db" a part of the key
+            [1 write 1 1/,'key':0/][1 write 2 2/,'key':0,'db':7/][1 read null 1/,'key':0/]  | | ^2.*"db" a part of the key
+            [1 write 1 1/,'key':0/][1 write 2 2/,'key':0/][1 read null 2/,'key':0,'db':7/][1 read null 1/,'key':0/] | | ^1
+            [1 write 1 1//,'r':'x'][1 write 2 2//,'r':'y'][1 read null 1//,'r':'x'][1 read null 2//,'r':'y'] | | ^2.*key=r .linearizable
+            [1 write 1 1//,'r':'x'][1 write 2 2//,'r':'y'][1 read null 1//,'r':'x'][1 read null 2//,'r':'y'] | --field key=r | ^0.*2 keys
+            {'process':2,'type':'invoke','f':'enqueue','value':1};[1 dequeue null 1//,'q':'x'] | --field key=q | ^65.*h:1: .*key
+            """)
+    void aKeyMayBeEmptyOrOnlyInCompletions(String text, String options, String pattern) throws IOException {
+        assertFinds(pattern, text, options);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            f,value,output,status,result,start,end;put,old,,ok,,1,2;put,new,,ok,,3,4;get,,new,ok,old,5,6  | | ^2.*output=result .violated
+            [1 write 'old' 'old'//][1 write 'new' 'new'//][1 read null 'new'//,'result':'old']            | | ^2.*output=result .violated
+            f,value,output,status,result,start,end;put,old,,ok,done,1,2;get,,old,ok,done,5,6              | | ^0
+            f,value,result,start,end;put,7,,1,2;get,,7,3,4                                                | | ^65.*add --field output=result
+            f,value,result,start,end;put,7,,1,2;get,,7,3,4                            | --field output=result | ^0
+            """)
+    void aFieldNamedResultMayHoldOutputs(String text, String options, String pattern) throws IOException {
+        assertFinds(pattern, text, options);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            f,value,status,start,end;put,a,ok,1,2;get,a,ok,3,4;put,b,fail,5,6;get,,fail,7,8                | ^2.*bare failure
+            f,value,status,start,end;put,a,ok,1,2;put,b,fail,3,4;get,,fail,5,6;get,a,ok,7,8                | ^0
+            f,value,status,start,end;get,,ok,0,0;put,a,ok,1,2;get,a,ok,3,4;put,b,fail,5,6;get,,fail,7,8    | ^0
+            """)
+    void aBareFailureOfAWriteIsOnlyOneSignOfAFault(String text, String pattern) throws IOException {
+        assertFinds(pattern, text, null);
+    }
+
+    @RepeatedTest(20)
+    void aQuestionAlwaysCitesTheSameOperation() throws IOException {
+        String rows =
+                "f,value,ok,start,end;put,a,true,1,2;get,a,true,3,4;get,,false,5,6;get,,false,7,8;get,,false,9,10";
+        assertFinds("^2.*#4 read ended with", rows, null);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            add-and-get    | ;[1 inc null 1//][1 inc null 'two'//]       | 5: a counter takes integers
+            add-and-get    | [1 inc null null//]                         | 2: .*returned nothing
+            counter        | [1 add 'x' 'x'//]                           | 1: a counter takes integers
+            counter        | f,value,start,end;inc,1,1,2;inc,4,3,4       | 3: .*changes it by 1
+            counter        | [1 add 1 7//]                               | 2: .*returns nothing
+            counter-bounds | [1 add 1 1//][1 read null 'x'//]            | 4: a counter takes integers
+            queue          | [1 enqueue 1 1//][1 drain null 1//]         | 4: a drain returns
+            kv-append      | [1 append 'a' 'a'//][1 read null ['a']//]   | 4: .*returns a string
+            multi-register | [1 txn 5 5//]                               | 1: a txn is a list
+            kafka          | [1 send 5 5//]                              | 1: .*cannot read
+            """)
+    void aModelRefusesDataWithItsLine(String model, String text, String pattern) throws IOException {
+        assertFinds("^65 minos: \\S*h:" + pattern, text, "--model " + model);
+    }
+}
