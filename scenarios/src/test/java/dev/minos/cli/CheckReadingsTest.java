@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -94,6 +95,12 @@ class CheckReadingsTest {
             """)
     void aBareFailureOfAWriteIsOnlyOneSignOfAFault(String text, String pattern) throws IOException {
         assertFinds(pattern, text, null);
+    }
+
+    @Test
+    void aZeroMayStandForAnAbsentKey() throws IOException {
+        String zero = "[2 read null 0//,'hit':false]";
+        assertFinds("^2.*key is absent", "[1 write 0 0//]" + zero + "[1 write 1 1//][2 read null 1//]", null);
     }
 
     @RepeatedTest(20)

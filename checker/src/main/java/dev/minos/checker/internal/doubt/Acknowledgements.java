@@ -75,9 +75,12 @@ final class Acknowledgements {
      * second query.
      */
     private @Nullable Doubt ofEchoes(Map<String, BitSet> byWord) {
-        BitSet withData = evidence.where(evidence::returnsData);
-        for (String word : usual) {
-            BitSet ops = HistoryFacts.among(byWord.getOrDefault(word, new BitSet()), withData::get);
+        // A zero counts here, because it may have been written, and many clients show it for an absent key.
+        BitSet withData = evidence.where(op ->
+                history.outcome(op) == Outcome.OK && evidence.role(op) == Role.QUERY && !evidence.findsNothing(op));
+        for (Map.Entry<String, BitSet> entry : byWord.entrySet()) {
+            String word = entry.getKey();
+            BitSet ops = HistoryFacts.among(entry.getValue(), withData::get);
             boolean isOfMost = 2 * ops.cardinality() > withData.cardinality();
             boolean isStated = ops.stream().allMatch(op -> history.ground(op) != Ground.ASSUMED);
             boolean isVouched = word.equals("false")
