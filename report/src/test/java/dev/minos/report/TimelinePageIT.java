@@ -337,11 +337,15 @@ class TimelinePageIT {
                 .op(new Op(1, "write", "x", value, null, "n1", 3 * MS, 4 * MS, "ok"))
                 .write());
 
-        browser.find(".timeline [name=find]").sendKeys(value, Keys.ENTER);
+        find(value);
         assertShows(".detail", "#2 write");
 
-        browser.find(".timeline [name=find]").clear();
-        browser.find(".timeline [name=find]").sendKeys(value + "s", Keys.ENTER);
+        find(value + "s");
         assertShows(".detail", "No operation");
+    }
+
+    private void find(String text) {
+        browser.run("document.querySelector('.timeline [name=find]').value = arguments[0]", text);
+        browser.find(".timeline [name=find]").sendKeys(Keys.ENTER);
     }
 }

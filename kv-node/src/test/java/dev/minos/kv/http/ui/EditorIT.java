@@ -294,7 +294,7 @@ final class EditorIT {
         page.releaseWrites();
 
         page.awaitText("#outcome.ok", "Deleted");
-        assertFalse(page.stored("busy").has("value"));
+        assertTrue(page.stored("busy").get("value").isNull());
         assertFalse(page.isShown("#force"));
     }
 
