@@ -189,6 +189,15 @@ class FaultTest {
     }
 
     @Test
+    void aDurationMayHaveSeveralUnits() {
+        assertEquals(Duration.ofMinutes(90), Durations.parse("1h30m"));
+        assertEquals(Duration.ofMillis(61_520), Durations.parse("1m1.5s20ms"));
+        for (String wrong : new String[] {"", "1h30", "1h 30m", "h30m", "1h-30m", "2000000h2000000h"}) {
+            assertThrows(IllegalArgumentException.class, () -> Durations.parse(wrong), wrong);
+        }
+    }
+
+    @Test
     void aDurationOfAnyLengthReadsBack() {
         for (long nanos : new long[] {1, 999, 1_000_000_001L, 3_600_000_000_007L}) {
             Duration duration = Duration.ofNanos(nanos);

@@ -31,16 +31,12 @@ record Service(String name, ObjectNode json) {
     private static final String STARTED = "service_started";
     private static final String SERVICE = "service:";
 
-    /** Compose writes a duration as a sum, such as {@code 1m30s}. */
     Duration stopGracePeriod() {
         JsonNode period = json.path("stop_grace_period");
         if (period.isMissingNode() || period.isNull()) {
             return GracefulStop.DEFAULT.within();
         }
-        String text = period.asText().replaceFirst("^\\d+$", "$0s");
-        return Stream.of(text.split("(?<=[a-z])(?=\\d)", -1))
-                .map(Durations::parse)
-                .reduce(Duration.ZERO, Duration::plus);
+        return Durations.parse(period.asText().replaceFirst("^\\d+$", "$0s"));
     }
 
     /** The image, or what it is built from. */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Durations in human-readable form. */
 public final class Durations {
-    private static final Pattern TEXT = Pattern.compile("\\d{1,18}(\\.\\d{1,9})?(ms|s|m|h)");
+    private static final Pattern TEXT = Pattern.compile("(\\d{1,18}(\\.\\d{1,9})?(ms|s|m|h)){1,4}");
     private static final Pattern PART =
             Pattern.compile("(\\d{1,19}(?:\\.\\d{0,19})?|\\.\\d{1,19})(ns|us|µs|μs|ms|s|m|h)");
     private static final int LONGEST_CHARS = 64;
@@ -16,7 +16,7 @@ public final class Durations {
     private Durations() {}
 
     /**
-     * A time like 500ms, 1.5s, 5m or 1h; to the millisecond.
+     * A time like 500ms, 1.5s, 5m or 1h30m; to the millisecond.
      *
      * @throws IllegalArgumentException in one sentence, when the text is not a duration
      */
@@ -29,7 +29,7 @@ public final class Durations {
         } catch (ArithmeticException tooFineOrTooLong) {
             // Told below.
         }
-        throw new IllegalArgumentException("'" + text + "' is not a duration such as 500ms, 1.5s, 5m or 1h");
+        throw new IllegalArgumentException("'" + text + "' is not a duration such as 500ms, 1.5s, 5m or 1h30m");
     }
 
     /** The nanoseconds of a duration in Go's notation without a sign, such as 1m30s; null for any other text. */

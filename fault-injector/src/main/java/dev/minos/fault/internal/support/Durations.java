@@ -4,29 +4,34 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations in human-readable form: {@code 250ms}, {@code 1.5s}, {@code 40us}. */
+/** Durations in human-readable form: {@code 250ms}, {@code 1.5s}, {@code 40us}, {@code 1h30m}. */
 public final class Durations {
-    private static final Pattern TEXT = Pattern.compile("(\\d{1,18})(?:\\.(\\d{1,9}))?(ns|us|ms|s|m|h)");
+    private static final Pattern PART = Pattern.compile("(\\d{1,18})(?:\\.(\\d{1,9}))?(ns|us|ms|s|m|h)");
 
     private Durations() {}
 
     /** Parses a duration, or throws an {@link IllegalArgumentException} that says what was expected. */
     public static Duration parse(String text) {
-        Matcher matcher = TEXT.matcher(text);
-        if (!matcher.matches()) {
-            throw new IllegalArgumentException("expected a duration such as 250ms, 1.5s or 2m, not '" + text + "'");
-        }
-        long unit = nanos(matcher.group(3));
-        String fraction = matcher.group(2) == null ? "" : matcher.group(2);
-        long whole = Long.parseLong(matcher.group(1));
-        if (whole > Long.MAX_VALUE / unit - 1) {
-            throw new IllegalArgumentException("a duration must be at most 292 years, not '" + text + "'");
-        }
-        long nanos = whole * unit;
-        for (int i = 0; i < fraction.length(); i++) {
-            unit /= 10;
-            nanos += (fraction.charAt(i) - '0') * unit;
-        }
+        Matcher part = PART.matcher(text);
+        long nanos = 0;
+        int end = 0;
+        do {
+            if (!part.region(end, text.length()).lookingAt()) {
+                throw new IllegalArgumentException("expected a duration such as 250ms, 1.5s or 2m, not '" + text + "'");
+            }
+            long unit = nanos(part.group(3));
+            String fraction = part.group(2) == null ? "" : part.group(2);
+            long whole = Long.parseLong(part.group(1));
+            if (whole > (Long.MAX_VALUE - nanos) / unit - 1) {
+                throw new IllegalArgumentException("a duration must be at most 292 years, not '" + text + "'");
+            }
+            nanos += whole * unit;
+            for (int i = 0; i < fraction.length(); i++) {
+                unit /= 10;
+                nanos += (fraction.charAt(i) - '0') * unit;
+            }
+            end = part.end();
+        } while (end < text.length());
         return Duration.ofNanos(nanos);
     }
 

@@ -32,6 +32,8 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,10 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
 
     private static final HttpString IDEMPOTENCY_KEY = new HttpString("Idempotency-Key");
     private static final HttpString REPEATED = new HttpString("Minos-Repeated");
+
+    /** The IETF's draft of the header puts the key in quotes, and most clients do not. */
+    private static final Pattern UUID_KEY =
+            Pattern.compile("(\"?)(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})\\1");
 
     private static final AttachmentKey<Long> BEGAN_NANOS = AttachmentKey.create(Long.class);
 
@@ -377,8 +383,8 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
     }
 
     /**
-     * {@code Idempotency-Key: CLIENT:SEQUENCE}; null without one. Two tokens may choose the same name for a client, and each
-     * has its own.
+     * {@code Idempotency-Key: CLIENT:SEQUENCE}; null without one. A UUID is the first write of a client of that name. Two
+     * tokens may choose the same name for a client, and each has its own.
      */
     public static @Nullable Session session(HttpServerExchange exchange) {
         return session(exchange, Session.UNKNOWN_LIFETIMES);
@@ -390,16 +396,18 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
         if (header == null) {
             return null;
         }
-        int colon = header.lastIndexOf(':');
+        Matcher uuid = UUID_KEY.matcher(header);
+        String key = uuid.matches() ? uuid.group(2).toLowerCase(Locale.ROOT) + ":1" : header;
+        int colon = key.lastIndexOf(':');
         try {
             Session said = new Session(
-                    header.substring(0, Math.max(0, colon)), Long.parseLong(header.substring(colon + 1)), lifetimes);
+                    key.substring(0, Math.max(0, colon)), Long.parseLong(key.substring(colon + 1)), lifetimes);
             String owner = Guard.owner(exchange);
             return owner == null ? said : said.of(owner);
         } catch (IllegalArgumentException e) {
             throw new BadRequestException("Idempotency-Key: '" + header
-                    + "' is not of the form CLIENT:SEQUENCE, where CLIENT has up to 64 letters, digits, '_', '.' or"
-                    + " '-', and SEQUENCE counts from 1");
+                    + "' is neither a UUID nor of the form CLIENT:SEQUENCE, where CLIENT has up to 64 letters, digits,"
+                    + " '_', '.' or '-', and SEQUENCE counts from 1");
         }
     }
 }
