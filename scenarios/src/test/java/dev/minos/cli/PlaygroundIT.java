@@ -163,6 +163,21 @@ final class PlaygroundIT {
 
     @Test
     @TakesLong
+    void theStatusShowsWhichMemberTheLeaderNoLongerHears() throws Exception {
+        assertEquals("", failure(shell.run("./minos cluster up --background")));
+        assertEquals("", failure(shell.run("./minos fault isolate n3 && ./minos kv put a 1 --ttl 1h30m")));
+        Pattern table = Pattern.compile("(?s)node .* heard +lag .*\nn1 +leader [^\n]* 0\\.0s ago +0 .*"
+                + "\nn2 [^\n]* 0\\.\\ds ago +0 .*\nn3 [^\n]* [1-9]\\d*\\.\\ds ago +[1-9].*");
+        StringBuilder seen = new StringBuilder();
+        Await.value(() -> "a silent n3 in " + seen, Duration.ofSeconds(30), () -> {
+            seen.replace(0, seen.length(), shell.run("./minos cluster status").text());
+            return table.matcher(seen).matches() ? seen : null;
+        });
+        assertEquals("", failure(shell.run("./minos cluster down")));
+    }
+
+    @Test
+    @TakesLong
     void theAdvisedStartKeepsTheOptionsAndTakesRemovedNodesBack() throws Exception {
         Shell.Said said = shell.run(String.join(
                 "\n",

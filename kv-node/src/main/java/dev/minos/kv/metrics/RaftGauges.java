@@ -71,7 +71,7 @@ public record RaftGauges(List<NodeStatus> groups) {
                 followers(
                         "minos_follower_lag",
                         "Log entries not known to be on the follower's disk (leader only).",
-                        (s, follower) -> (double) Math.max(0, s.last() - follower.match())),
+                        (s, follower) -> (double) s.lag(follower)),
                 followers(
                         "minos_follower_silent_seconds",
                         "Seconds since the follower's last response (leader only).",

@@ -35,6 +35,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -508,6 +509,15 @@ public final class KvGroup {
                 })
                 .sorted(Comparator.comparing(NodeStatus.Follower::id))
                 .toList();
+    }
+
+    /**
+     * Returns the age of the newest request that a follower has accepted from this node, or null if there is none. Ratis' own
+     * time also restarts at an election and after a pause, when it would show a dead member as alive.
+     */
+    public @Nullable Long silentMillis(String follower) {
+        OptionalLong sent = index.acknowledgements().newest(RaftPeerId.valueOf(follower));
+        return sent.isEmpty() ? null : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sent.getAsLong());
     }
 
     public List<NodeStatus.Member> members() {

@@ -27,6 +27,11 @@ public record NodeStatus(
         followers = List.copyOf(followers);
     }
 
+    /** Returns the number of this node's log entries that are not known to be on a follower's disk. */
+    public long lag(Follower follower) {
+        return Math.max(0, last - follower.match());
+    }
+
     /** A member with its addresses as host:port; its role is voter or listener. */
     public record Member(String id, String raft, @Nullable String http, String role) {}
 

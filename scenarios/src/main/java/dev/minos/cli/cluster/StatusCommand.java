@@ -8,12 +8,15 @@ import dev.minos.testbed.local.Control;
 import dev.minos.testbed.local.StateFile;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code minos cluster status}. */
 @Command(name = "status", description = "Show the status of each node and the active faults.")
 public final class StatusCommand extends Subcommand {
+    private static final String ROW = "%-5s %-10s %-7s %4s %9s %9s %10s %7s  %-24s %s%n";
+
     @Option(names = "--json", description = "Print the status as JSON.")
     private boolean json;
 
@@ -30,22 +33,30 @@ public final class StatusCommand extends Subcommand {
             out.println(status);
             return ExitCode.AS_EXPECTED;
         }
-        out.printf(
-                "%-5s %-10s %-7s %4s %9s %9s  %-24s %s%n",
-                "node", "role", "follows", "term", "commit", "applied", "http", "process");
+        out.printf(ROW, "node", "role", "follows", "term", "commit", "applied", "heard", "lag", "http", "process");
         for (JsonNode node : status.path("nodes")) {
             out.printf(
-                    "%-5s %-10s %-7s %4s %9s %9s  %-24s %s%n",
+                    ROW,
                     node.path("node").asText(),
                     node.path("role").asText("-"),
                     node.path("leader").asText("-"),
                     node.path("term").asText("-"),
                     node.path("commit").asText("-"),
                     node.path("applied").asText("-"),
+                    heard(node.path("silentMillis")),
+                    node.path("lag").asText("-"),
                     node.path("http").asText(),
                     node.path("process").asText());
         }
         ActiveFaults.print(status.path("faults"), out);
         return ExitCode.AS_EXPECTED;
+    }
+
+    /** When the leader last heard from a node. */
+    private static String heard(JsonNode silentMillis) {
+        if (silentMillis.isNumber()) {
+            return String.format(Locale.ROOT, "%.1fs ago", silentMillis.asLong() / 1000.0);
+        }
+        return silentMillis.isNull() ? "never" : "-";
     }
 }

@@ -1,5 +1,6 @@
 package dev.minos.testbed.local;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -16,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,6 +114,7 @@ final class ControlServer implements AutoCloseable {
         answer.put("pid", ProcessHandle.current().pid());
         answer.put("directory", cluster.directory().toString());
         ArrayNode nodes = answer.putArray("nodes");
+        NodeStatus leader = null;
         for (String node : cluster.nodes()) {
             ObjectNode object = nodes.addObject()
                     .put("node", node)
@@ -125,13 +128,30 @@ final class ControlServer implements AutoCloseable {
                         .put("commit", status.commit())
                         .put("applied", status.applied())
                         .put("ready", status.ready());
+                // A deposed leader may not know it yet.
+                if (status.leads() && (leader == null || status.term() > leader.term())) {
+                    leader = status;
+                }
             } catch (IOException e) {
                 object.put("trouble", e.getMessage());
             }
         }
+        if (leader != null) {
+            addContact(nodes, cluster.members(leader.node()));
+        }
         ArrayNode faults = answer.putArray("faults");
         cluster.inForce().forEach(injection -> faults.add(object(injection)));
         return answer;
+    }
+
+    private static void addContact(ArrayNode nodes, Map<String, JsonNode> members) {
+        for (JsonNode node : nodes) {
+            JsonNode member = members.get(node.path("node").asText());
+            if (member != null && member.has("lag")) {
+                ((ObjectNode) node).set("silentMillis", member.get("silentMillis"));
+                ((ObjectNode) node).set("lag", member.get("lag"));
+            }
+        }
     }
 
     private static ObjectNode object(Injection injection) {

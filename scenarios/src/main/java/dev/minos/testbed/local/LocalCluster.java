@@ -1,5 +1,6 @@
 package dev.minos.testbed.local;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.drivers.compose.ComposeSystem;
 import dev.minos.fault.Fault;
 import dev.minos.fault.FaultLog;
@@ -250,6 +251,18 @@ public final class LocalCluster implements AutoCloseable {
 
     NodeStatus status(String node) throws IOException {
         return system.status(node);
+    }
+
+    /** Returns what a leader reports about each member, by node. Only Minos' own nodes report anything. */
+    Map<String, JsonNode> members(String leader) {
+        try {
+            if (system instanceof ComposedMinos composed) {
+                return composed.members(leader);
+            }
+            return system instanceof MinosSystem minos ? minos.members(leader) : Map.of();
+        } catch (IOException hasJustFailed) {
+            return Map.of();
+        }
     }
 
     String process(String node) {

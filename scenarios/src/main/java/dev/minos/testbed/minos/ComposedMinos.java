@@ -1,5 +1,6 @@
 package dev.minos.testbed.minos;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.drivers.compose.ComposeSystem;
 import dev.minos.system.Capability;
 import dev.minos.system.EventStream;
@@ -9,6 +10,7 @@ import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.ExactWorkloads;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,11 +47,10 @@ public final class ComposedMinos extends ComposeSystem implements ExactWorkloads
 
     @Override
     protected NodeStatus ask(String node) throws IOException {
-        NodeStatus own = StatusProbe.ask(node, address(node), NodeAccess.OPEN);
+        JsonNode json = StatusProbe.json(address(node), NodeAccess.OPEN);
+        nodesById.put(json.path("id").asText(), node);
+        NodeStatus own = StatusProbe.status(node, json);
         String id = own.leader();
-        if (id != null && own.leads()) {
-            nodesById.put(id, node);
-        }
         return new NodeStatus(
                 node,
                 own.role(),
@@ -58,6 +59,14 @@ public final class ComposedMinos extends ComposeSystem implements ExactWorkloads
                 own.commit(),
                 own.applied(),
                 own.ready());
+    }
+
+    /** Returns the members in a node's {@code /status}, by the names of their nodes where those are known. */
+    public Map<String, JsonNode> members(String node) throws IOException {
+        Map<String, JsonNode> members = new HashMap<>();
+        StatusProbe.members(address(node), NodeAccess.OPEN)
+                .forEach((id, member) -> members.put(nodesById.getOrDefault(id, id), member));
+        return members;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.minos.testbed.minos;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.drivers.driver.HttpExchange;
 import dev.minos.fault.RaftControl;
 import dev.minos.fault.internal.support.Builds;
@@ -302,6 +303,11 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
     @Override
     public NodeStatus status(String node) throws IOException {
         return StatusProbe.ask(node, wiring().httpOf(node), access);
+    }
+
+    /** Returns the members in a node's {@code /status}, by their ids. */
+    public Map<String, JsonNode> members(String node) throws IOException {
+        return StatusProbe.members(wiring().httpOf(node), access);
     }
 
     /** Returns the members as this node is told to reach them. */

@@ -34,7 +34,7 @@ public record StatusHandler(RaftNode raft, Metrics metrics, WatchHandler watches
         body.put("id", raft.id());
         put(body, groups.get(0));
         body.put("ready", groups.stream().allMatch(NodeStatus::ready));
-        body.put("members", members(groups.get(0)));
+        body.put("members", members(raft.groups().get(0), groups.get(0)));
         body.put("version", BuildVersion.NAME);
         body.put("cluster", raft.clusterId());
         body.put("format", raft.format());
@@ -51,7 +51,7 @@ public record StatusHandler(RaftNode raft, Metrics metrics, WatchHandler watches
                 group.put("group", i);
                 put(group, groups.get(i));
                 group.put("ready", groups.get(i).ready());
-                group.put("members", members(groups.get(i)));
+                group.put("members", members(raft.groups().get(i), groups.get(i)));
                 putQuota(group, raft.groups().get(i));
                 each.add(group);
             }
@@ -106,6 +106,24 @@ public record StatusHandler(RaftNode raft, Metrics metrics, WatchHandler watches
         body.put("term", status.term());
         body.put("commit", status.commit());
         body.put("applied", status.applied());
+    }
+
+    /** A leader adds when it last heard from each member, and how far that lags. */
+    private static List<Map<String, Object>> members(KvGroup group, NodeStatus status) {
+        List<Map<String, Object>> members = members(status);
+        for (Map<String, Object> member : members) {
+            if (status.role().equals("leader") && status.id().equals(member.get("id"))) {
+                member.put("silentMillis", 0);
+                member.put("lag", 0);
+            }
+            for (NodeStatus.Follower follower : status.followers()) {
+                if (follower.id().equals(member.get("id"))) {
+                    member.put("silentMillis", group.silentMillis(follower.id()));
+                    member.put("lag", status.lag(follower));
+                }
+            }
+        }
+        return members;
     }
 
     static List<Map<String, Object>> members(NodeStatus status) {
