@@ -33,6 +33,7 @@ public final class IdentityHandler {
     private final int groups;
     private final BooleanSupplier holdsData;
     private final Supplier<List<NodeStatus.Member>> members;
+    private final Supplier<Map<String, String>> peers;
     private final @Nullable ClusterRecord record;
     private final Founding founding = new Founding();
     /** The disk of the last warning. A new node repeats its request many times a second. */
@@ -42,18 +43,21 @@ public final class IdentityHandler {
      * @param groups how many Raft groups share the keys here
      * @param holdsData whether this node's Raft log has ever had an entry
      * @param members none while the node starts
+     * @param peers by id, the HTTP addresses that {@code --peers} fixes for other nodes
      */
     public IdentityHandler(
             Identities identities,
             int groups,
             BooleanSupplier holdsData,
             Supplier<List<NodeStatus.Member>> members,
+            Supplier<Map<String, String>> peers,
             @Nullable ClusterRecord record) {
         this.record = record;
         this.identities = identities;
         this.groups = groups;
         this.holdsData = holdsData;
         this.members = members;
+        this.peers = peers;
     }
 
     public Founding founding() {
@@ -97,6 +101,7 @@ public final class IdentityHandler {
         body.put("groups", groups);
         body.put("identities", identities.all());
         body.put("members", list);
+        body.put("peers", peers.get());
         body.put("clusterInEventIds", true);
         if (record != null) {
             body.put("cluster", record.cluster());

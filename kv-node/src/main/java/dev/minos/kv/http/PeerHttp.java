@@ -100,6 +100,7 @@ public final class PeerHttp {
      * @param cluster the identity of its cluster; null when it knows none
      * @param founding whether it has met neither a format 1 build nor data of one
      * @param backup the checksum of the backup that its cluster was restored from, or null
+     * @param peers by id, the HTTP addresses that its {@code --peers} fix; none from builds up to 0.8.0
      */
     public record Identity(
             boolean data,
@@ -110,7 +111,8 @@ public final class PeerHttp {
             boolean founding,
             @Nullable String backup,
             long restoreIndex,
-            boolean clusterInEventIds) {}
+            boolean clusterInEventIds,
+            Map<String, String> peers) {}
 
     /** Queries a node. The future fails if it does not respond as a node of this cluster. */
     public CompletableFuture<Identity> identity(String address) {

@@ -1,5 +1,7 @@
 package dev.minos.kv.startup;
 
+import dev.minos.kv.KvNode.StartException;
+import dev.minos.kv.NodeConfig;
 import dev.minos.kv.cluster.Founding;
 import dev.minos.kv.http.PeerHttp;
 import dev.minos.kv.http.PeerHttp.Identity;
@@ -61,7 +63,10 @@ public final class Introduction implements AutoCloseable {
     private final int groups;
     private final Identities identities;
     private final PeerHttp peers;
+    /** Whether this node comes to be added to a cluster of which it is no member. */
     private final boolean joins;
+
+    private final HostCheck host;
     private final ClusterAdmission cluster;
     private final Founding founding;
     private final Set<String> told = new HashSet<>();
@@ -74,19 +79,18 @@ public final class Introduction implements AutoCloseable {
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(Daemons.named("minos-introduction"));
 
-    /** @param joins it comes to be added to a cluster of which it is no member */
     public Introduction(
-            String id,
+            NodeConfig config,
             DataDirectory data,
             Identities identities,
             PeerHttp peers,
-            boolean joins,
             ClusterAdmission cluster,
             Founding founding) {
         this.founding = founding;
         this.cluster = cluster;
-        this.joins = joins;
-        this.id = id;
+        this.joins = !config.join().isEmpty();
+        this.host = new HostCheck(config.self(), data, peers);
+        this.id = config.self().id();
         this.incarnation = data.incarnation();
         this.groups = data.groups();
         this.identities = identities;
@@ -111,7 +115,7 @@ public final class Introduction implements AutoCloseable {
     }
 
     /** Waits, as long as it takes, until the others of a static list have let this disk in. */
-    public void toPeers(List<Peer> all) throws RefusedException, IOException, InterruptedException {
+    public void toPeers(List<Peer> all) throws RefusedException, StartException, IOException, InterruptedException {
         Map<String, String> others = new HashMap<>();
         int size = 0;
         for (Peer peer : all) {
@@ -144,14 +148,11 @@ public final class Introduction implements AutoCloseable {
 
     /** Waits until the members of a running cluster have let this disk in; false after a minute. */
     public boolean toCluster(List<InetSocketAddress> addresses, List<Peer> acquaintances)
-            throws RefusedException, IOException, InterruptedException {
-        Map<String, String> reached = new HashMap<>();
-        acquaintances.forEach(peer -> reached.put(peer.id(), Peer.hostAndPort(reached(peer))));
+            throws RefusedException, StartException, IOException, InterruptedException {
         long began = System.nanoTime();
         while (System.nanoTime() - began < PATIENCE_OF_JOINERS.toNanos()) {
             for (InetSocketAddress address : addresses) {
-                Map<String, String> others = membersAt(Peer.hostAndPort(address));
-                others.replaceAll((member, theirs) -> reached.getOrDefault(member, theirs));
+                Map<String, String> others = membersAt(address, acquaintances);
                 boolean isMember = others.remove(id) != null;
                 try {
                     if (!others.isEmpty() && isLetIn(others, others.size() + (isMember ? 1 : 0))) {
@@ -169,27 +170,44 @@ public final class Introduction implements AutoCloseable {
         return false;
     }
 
+    /** Applies the {@link HostCheck} to a disk that has been let in before, and joins again. It asks each member once. */
+    public void checkHost(List<InetSocketAddress> addresses, List<Peer> acquaintances)
+            throws StartException, IOException {
+        for (InetSocketAddress address : addresses) {
+            Map<String, String> members = membersAt(address, acquaintances);
+            if (!members.isEmpty()) {
+                members.remove(id);
+                host.require(ask(members, peers::identity, (other, e) -> log.debug("{} did not respond", other, e)));
+                return;
+            }
+        }
+    }
+
     private static InetSocketAddress reached(Peer peer) {
         InetSocketAddress inner = peer.inner();
         return inner == null ? Objects.requireNonNull(peer.http()) : inner;
     }
 
-    private Map<String, String> membersAt(String address) {
+    private Map<String, String> membersAt(InetSocketAddress address, List<Peer> acquaintances) {
         try {
-            return new HashMap<>(peers.identity(address).join().members());
+            Map<String, String> members = new HashMap<>(
+                    peers.identity(Peer.hostAndPort(address)).join().members());
+            acquaintances.forEach(peer -> members.replace(peer.id(), Peer.hostAndPort(reached(peer))));
+            return members;
         } catch (CompletionException e) {
             return new HashMap<>();
         }
     }
 
     /** @param size of the whole cluster, this node included where it is a member */
-    private boolean isLetIn(Map<String, String> others, int size) throws RefusedException, IOException {
+    private boolean isLetIn(Map<String, String> others, int size) throws RefusedException, StartException, IOException {
         Map<String, Identity> answers =
                 ask(others, peers::identity, (other, e) -> log.debug("{} did not respond", other, e));
         if (joins && isRefusedByOldNews(answers.values(), others.size())) {
             return false;
         }
         answers = cluster.usable(answers);
+        host.require(answers);
         boolean isData = false;
         for (Map.Entry<String, Identity> answered : answers.entrySet()) {
             requireFree(answered.getValue());

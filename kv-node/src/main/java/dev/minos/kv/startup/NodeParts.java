@@ -18,6 +18,7 @@ import dev.minos.kv.raft.Peer;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.raft.RaftSettings;
 import dev.minos.kv.raft.RatisInternals;
+import dev.minos.kv.raft.group.Conf;
 import dev.minos.kv.raft.storage.LogCheck;
 import dev.minos.kv.security.Tokens;
 import dev.minos.kv.startup.StartFailure.Stage;
@@ -127,19 +128,21 @@ public final class NodeParts implements AutoCloseable {
         AddressChange change = new AddressChange(config, data, peers);
         change.refuseCopy(cluster);
         ClusterAdmission admission = new ClusterAdmission(cluster, data);
-        IdentityHandler identity = new IdentityHandler(identities, data.groups(), data::holdsData, this::members, data);
+        IdentityHandler identity =
+                new IdentityHandler(identities, data.groups(), data::holdsData, this::members, this::fixedPeers, data);
         if (needsOrderToFound(config, bound)) {
             identity.founding().require();
         }
         HttpServer listening = HttpServer.listen(httpSettings(config, bound, tokens), identity, peers, executor);
         http = listening;
         stage = Stage.RAFT;
-        Introduction first = new Introduction(
-                self.id(), data, identities, peers, !config.join().isEmpty(), admission, identity.founding());
+        Introduction first = new Introduction(config, data, identities, peers, admission, identity.founding());
         introduction = first;
         if (!data.isAdmitted()) {
             introduce(first, admission, config);
             identity.founding().end();
+        } else if (data.isJoining()) {
+            first.checkHost(config.join(), config.peers());
         }
         failpoints = config.failpoints() == null ? null : RaftFailpoints.open(config.failpoints());
         RaftSettings settings = settings(config, data, failpoints);
@@ -239,6 +242,17 @@ public final class NodeParts implements AutoCloseable {
             }
         }
         return reachable;
+    }
+
+    private Map<String, String> fixedPeers() {
+        RaftNode started = raft;
+        if (started == null) {
+            return Map.of();
+        }
+        Map<String, String> fixed = started.addresses()
+                .fixedHttp(Conf.of(started.groups().get(0).division().getRaftConf()));
+        fixed.remove(started.id());
+        return fixed;
     }
 
     /** The members of any group, because one that has left a group may still vote in another. */

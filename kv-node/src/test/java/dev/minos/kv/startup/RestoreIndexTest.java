@@ -31,7 +31,8 @@ final class RestoreIndexTest {
                     if (other != self && random.nextBoolean()) {
                         answers.put(
                                 "n" + other,
-                                new Identity(true, 1, Map.of(), Map.of(), null, true, "b", shown[other], true));
+                                new Identity(
+                                        true, 1, Map.of(), Map.of(), null, true, "b", shown[other], true, Map.of()));
                     }
                 }
                 if (shown[self] == RestoreIndex.NONE) {

@@ -26,6 +26,7 @@ public final class IdentityJson {
         boolean clusterInEventIds = false;
         Map<String, String> identities = Map.of();
         Map<String, String> members = Map.of();
+        Map<String, String> peers = Map.of();
         try (JsonParser json = FACTORY.createParser(body)) {
             json.nextToken();
             while (json.nextToken() == JsonToken.FIELD_NAME) {
@@ -36,6 +37,7 @@ public final class IdentityJson {
                     case "groups" -> groups = json.getIntValue();
                     case "identities" -> identities = strings(json);
                     case "members" -> members = members(json);
+                    case "peers" -> peers = strings(json);
                     case "cluster" -> cluster = UUID.fromString(json.getText());
                     case "founding" -> founding = json.getBooleanValue();
                     case "backup" -> backup = json.getText();
@@ -48,7 +50,7 @@ public final class IdentityJson {
             throw new UncheckedIOException("the response did not come from a Minos node", e);
         }
         return new PeerHttp.Identity(
-                data, groups, identities, members, cluster, founding, backup, restoreIndex, clusterInEventIds);
+                data, groups, identities, members, cluster, founding, backup, restoreIndex, clusterInEventIds, peers);
     }
 
     private static Map<String, String> strings(JsonParser json) throws IOException {

@@ -134,6 +134,18 @@ public final class PeerAddresses {
         return raft(inheriting(joining, members.all()));
     }
 
+    /** By id, the HTTP addresses in {@code --peers} that still apply, also to a node that joins under such an id later. */
+    public Map<String, String> fixedHttp(Conf members) {
+        Map<String, String> fixed = new HashMap<>();
+        peers.forEach((id, peer) -> {
+            InetSocketAddress http = peer.http();
+            if (http != null && members.all().noneMatch(member -> hasLeft(member, http))) {
+                fixed.put(id, Peer.hostAndPort(http));
+            }
+        });
+        return fixed;
+    }
+
     /** Where clients reach a member, as host:port; null when unknown. */
     public @Nullable String http(String member, RaftConfiguration members) {
         Peer known = peers.get(member);
