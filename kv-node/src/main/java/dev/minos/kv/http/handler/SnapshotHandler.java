@@ -1,6 +1,5 @@
 package dev.minos.kv.http.handler;
 
-import dev.minos.kv.http.request.BadRequestException;
 import dev.minos.kv.http.request.Target;
 import dev.minos.kv.http.response.Replies;
 import dev.minos.kv.raft.KvGroup;
@@ -18,13 +17,9 @@ import java.util.concurrent.CompletableFuture;
 record SnapshotHandler(RaftNode raft, Replies replies) {
     /** {@code ?purge=true} drops the log up to the snapshot, too. */
     void post(HttpServerExchange exchange, Target target) {
-        String purge = target.text("purge");
-        if (purge != null && !purge.equals("true") && !purge.equals("false")) {
-            throw new BadRequestException("purge must be true or false, not " + purge);
-        }
-        List<CompletableFuture<Map<String, Object>>> each = raft.groups().stream()
-                .map(group -> snapshot(group, "true".equals(purge)))
-                .toList();
+        boolean purge = target.flag("purge");
+        List<CompletableFuture<Map<String, Object>>> each =
+                raft.groups().stream().map(group -> snapshot(group, purge)).toList();
         CompletableFuture.allOf(each.toArray(CompletableFuture<?>[]::new))
                 .thenRun(() -> answer(exchange, each))
                 .exceptionally(failure -> {

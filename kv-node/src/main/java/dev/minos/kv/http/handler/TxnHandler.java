@@ -167,11 +167,7 @@ record TxnHandler(RaftNode raft, Replies replies, Writes writes, Limits limits) 
     /** A variable that is empty by mistake must not empty the store. */
     private static byte[] prefix(Target target) {
         byte[] prefix = Objects.requireNonNullElse(target.bytes("prefix"), new byte[0]);
-        String all = Objects.requireNonNullElse(target.text("all"), "false");
-        if (!all.equals("true") && !all.equals("false")) {
-            throw new BadRequestException("all must be true or false, not " + all);
-        }
-        if (all.equals("true") != (prefix.length == 0)) {
+        if (target.flag("all") != (prefix.length == 0)) {
             throw new BadRequestException(
                     prefix.length == 0
                             ? "the prefix is empty; to delete every key, add all=true"

@@ -159,4 +159,13 @@ public final class Target {
         }
         return bytes.toByteArray();
     }
+
+    /** Returns a parameter that is true or false; false if it is absent. */
+    public boolean flag(String name) {
+        String text = text(name);
+        if (text != null && !text.equals("true") && !text.equals("false")) {
+            throw new BadRequestException(name + " must be true or false, not " + text);
+        }
+        return "true".equals(text);
+    }
 }

@@ -67,6 +67,8 @@ public final class Dispatcher {
     private final Scan catchUp = new Scan();
     /** These are behind the catch-up scan too, and wait for its next pass. */
     private final Set<Subscription> nextPass = new HashSet<>();
+    /** The subscriptions to wake at a position, even if it brings them no change. */
+    private final Map<Subscription, Cursor> positionWaits = new HashMap<>();
     /** The waits for a change of the sessions, each with the log index at which it began. */
     private final Map<CompletableFuture<Void>, Long> sessionWaits = new ConcurrentHashMap<>();
 
@@ -180,6 +182,9 @@ public final class Dispatcher {
                 if (this == catchUp && position.compareTo(live.position) >= 0) {
                     members.all().forEach(each -> each.join(live));
                 }
+                positionWaits
+                        .entrySet()
+                        .removeIf(wait -> wait.getKey().hasReached(wait.getValue()) && ready.add(wait.getKey()));
             }
             ready.forEach(each -> each.wake.run());
             if (!sessionWaits.isEmpty()) {
@@ -260,7 +265,7 @@ public final class Dispatcher {
         }
 
         private void join(Scan next) {
-            close();
+            leave();
             scan = next;
             next.members.add(filter, this);
         }
@@ -273,7 +278,7 @@ public final class Dispatcher {
                 }
             }
             if (queue.size() >= bounds.queue()) {
-                close();
+                leave();
                 isPaused = true;
             }
         }
@@ -297,6 +302,32 @@ public final class Dispatcher {
             synchronized (Dispatcher.this) {
                 Range oldest = queue.peek();
                 return oldest != null ? later(delivered, oldest.after()) : scanned();
+            }
+        }
+
+        /** What {@link #position} would be after {@link #advance}. */
+        Cursor positionAfter(Batch batch) {
+            synchronized (Dispatcher.this) {
+                return later(
+                        batch.upTo(),
+                        queue.stream()
+                                .filter(range -> range.upTo().compareTo(batch.upTo()) > 0)
+                                .findFirst()
+                                .map(Range::after)
+                                .orElseGet(this::scanned));
+            }
+        }
+
+        boolean hasReached(Cursor place) {
+            return position().compareTo(place) >= 0;
+        }
+
+        /** Wakes the subscription when a scan takes it to this position. Check {@link #hasReached} afterwards. */
+        void wakeAt(Cursor place) {
+            synchronized (Dispatcher.this) {
+                if (scan != null || nextPass.contains(this)) {
+                    positionWaits.put(this, place);
+                }
             }
         }
 
@@ -358,14 +389,19 @@ public final class Dispatcher {
         /** Stops queueing changes. */
         void close() {
             synchronized (Dispatcher.this) {
-                scanned = scanned();
-                if (scan != null) {
-                    scan.members.remove(filter, this);
-                }
-                scan = null;
-                isPaused = false;
-                nextPass.remove(this);
+                leave();
+                positionWaits.remove(this);
             }
+        }
+
+        private void leave() {
+            scanned = scanned();
+            if (scan != null) {
+                scan.members.remove(filter, this);
+            }
+            scan = null;
+            isPaused = false;
+            nextPass.remove(this);
         }
     }
 }

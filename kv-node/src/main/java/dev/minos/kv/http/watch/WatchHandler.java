@@ -67,6 +67,7 @@ public final class WatchHandler implements AutoCloseable {
 
     public void get(HttpServerExchange exchange, Target target) {
         byte[] wanted = Objects.requireNonNullElse(target.bytes("prefix"), new byte[0]);
+        boolean wantsEnds = target.flag("ends");
         String lastEventId = Conditions.header(exchange, LAST_EVENT_ID);
         String text = lastEventId != null ? lastEventId : target.text("after");
         EventIds.Parsed id = text == null ? null : EventIds.parse(text);
@@ -118,7 +119,8 @@ public final class WatchHandler implements AutoCloseable {
             if (exchange.isComplete()) {
                 return;
             }
-            Watcher watcher = new Watcher(source, new EventStream(exchange), wanted, skipped);
+            Watcher watcher =
+                    new Watcher(source, new EventStream(exchange), wanted, skipped, new Ends(cursor, wantsEnds));
             open.add(watcher);
             exchange.addExchangeCompleteListener((over, next) -> {
                 open.remove(watcher);

@@ -5,12 +5,15 @@ import dev.minos.kv.http.request.ServerJson;
 import dev.minos.kv.http.response.EventStream;
 import dev.minos.kv.http.response.ReadCost;
 import dev.minos.kv.http.response.Replies;
+import dev.minos.kv.http.watch.Dispatcher.Batch;
 import dev.minos.kv.http.watch.Dispatcher.Subscription;
 import dev.minos.kv.memory.Heap;
 import dev.minos.kv.memory.Share;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.store.Event;
+import dev.minos.kv.store.Event.Cursor;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One client that watches. It reads a batch of its changes in one group, and goes on with the next group when they are
- * sent, so a slow client holds one batch in memory. Any thread may call it; at most one of its tasks runs at a time.
+ * sent, so a slow client holds one batch in memory. It stays with a group until it has marked the {@linkplain Ends end}
+ * of a log entry. Any thread may call it; at most one of its tasks runs at a time.
  */
 final class Watcher {
     private static final Logger log = LoggerFactory.getLogger(Watcher.class);
@@ -38,17 +42,20 @@ final class Watcher {
     private final Source source;
     private final EventStream stream;
     private final List<Subscription> groups;
+    private final Ends ends;
     /** Whether a task is queued, running or sending. Only that task changes the fields below. */
     private final AtomicBoolean busy = new AtomicBoolean(true);
 
     private @Nullable WatchCursor told;
     private volatile long toldNanos;
+    private boolean hasBeenChecked;
     private int turn;
     /** Memory that was granted for changes which did not fit before. */
     private @Nullable Share reserved;
 
     /** The watch begins with {@link #tellPlace}, so that a client that is cut off before its first event can resume. */
-    Watcher(Source source, EventStream stream, byte[] prefix, WatchCursor after) {
+    Watcher(Source source, EventStream stream, byte[] prefix, WatchCursor after, Ends ends) {
+        this.ends = ends;
         this.source = source;
         this.stream = stream;
         this.groups = IntStream.range(0, source.groups().size())
@@ -79,10 +86,22 @@ final class Watcher {
     }
 
     private void finishTask() {
+        Map.Entry<Integer, Cursor> owed = ends.owed();
+        if (owed != null) {
+            groups.get(owed.getKey()).wakeAt(owed.getValue());
+        }
         busy.set(false);
-        if (groups.stream().anyMatch(Subscription::isReady)) {
+        if (IntStream.range(0, groups.size()).anyMatch(this::isReady)) {
             wake();
         }
+    }
+
+    private boolean isReady(int group) {
+        Map.Entry<Integer, Cursor> owed = ends.owed();
+        Subscription subscription = groups.get(group);
+        return owed == null
+                ? subscription.isReady()
+                : owed.getKey() == group && (subscription.isReady() || subscription.hasReached(owed.getValue()));
     }
 
     /** Serves the first group that is ready, beginning behind the one that was served last. */
@@ -90,7 +109,7 @@ final class Watcher {
         try {
             for (int i = 0; i < groups.size(); i++) {
                 int group = (turn + i) % groups.size();
-                if (groups.get(group).isReady()) {
+                if (isReady(group)) {
                     source.load().workspace().call(source.load().bytes(), () -> {
                         sendNext(group);
                         return null;
@@ -107,28 +126,79 @@ final class Watcher {
 
     /** Handing over is the last thing that a task does: the callback may start the next task before this one returns. */
     private void sendNext(int group) {
-        Dispatcher.Batch batch = groups.get(group).read();
-        if (batch == null) {
+        Subscription subscription = groups.get(group);
+        Map.Entry<Integer, Cursor> owed = ends.owed();
+        Cursor owedEnd = owed == null ? null : owed.getValue();
+        Batch read = owedEnd != null && subscription.hasReached(owedEnd)
+                ? new Batch(List.of(), subscription.position())
+                : subscription.read();
+        if (read == null) {
             sendForgotten();
             return;
         }
-        WatchCursor before = position();
+        Batch batch = wholeEntries(subscription, read, owedEnd);
         List<Event> events = batch.events();
-        Body body = Body.concat(
-                events.stream().map(event -> body(before, group, event)).toList());
+        Cursor end = events.isEmpty() ? owedEnd : Ends.of(last(events));
+        Cursor reached = subscription.positionAfter(batch);
+        boolean isFinished = end != null && reached.compareTo(end) >= 0;
+        WatchCursor before = position();
+        List<Body> parts = bodies(before, group, events, owedEnd);
+        if (isFinished) {
+            parts.add(mark(before, group, reached));
+        }
+        Body body = Body.concat(parts);
         Share share = share(body.heapBytes());
         if (share == null) {
             turn = group;
             awaitMemory(body.heapBytes());
             return;
         }
-        if (!events.isEmpty()) {
-            told = before.with(group, events.get(events.size() - 1).cursor());
+        if (isFinished || !events.isEmpty()) {
+            told = before.with(group, isFinished ? reached : last(events));
             toldNanos = System.nanoTime();
         }
-        groups.get(group).advance(batch);
+        ends.owe(group, isFinished ? null : end);
+        subscription.advance(batch);
         turn = group + 1;
         stream.send(body, share, this::finishTask);
+    }
+
+    /** Cuts an unfinished entry off a batch that finishes another one, so that the next group gets its turn. */
+    private static Batch wholeEntries(Subscription subscription, Batch batch, @Nullable Cursor owedEnd) {
+        if (batch.events().isEmpty()) {
+            return batch;
+        }
+        Cursor last = last(batch.events());
+        if (subscription.positionAfter(batch).compareTo(Ends.of(last)) >= 0) {
+            return batch;
+        }
+        List<Event> whole = batch.events().stream()
+                .filter(event -> event.cursor().index() < last.index())
+                .toList();
+        boolean finishesOwed = owedEnd != null && owedEnd.index() < last.index();
+        return whole.isEmpty() && !finishesOwed ? batch : new Batch(whole, Cursor.endOf(last.index() - 1));
+    }
+
+    private static Cursor last(List<Event> events) {
+        return events.get(events.size() - 1).cursor();
+    }
+
+    /** The events, with a mark before each one that shows the previous entry to be finished. */
+    private List<Body> bodies(WatchCursor before, int group, List<Event> events, @Nullable Cursor owedEnd) {
+        List<Body> parts = new ArrayList<>();
+        Cursor end = owedEnd;
+        for (Event event : events) {
+            if (end != null && event.cursor().compareTo(end) > 0) {
+                parts.add(mark(before, group, end));
+            }
+            parts.add(body(before, group, event));
+            end = Ends.of(event.cursor());
+        }
+        return parts;
+    }
+
+    private Body mark(WatchCursor before, int group, Cursor place) {
+        return ends.mark(group, source.ids().of(before.with(group, place)));
     }
 
     /** Null if that much is not free. */
@@ -161,20 +231,31 @@ final class Watcher {
                         executor());
     }
 
-    /** Called once a second. An idle watch is told its place, so that it can resume although older changes are compacted. */
+    /**
+     * Called once a second, by one thread. An idle watch is told its place, so that it can resume although older changes are
+     * compacted. That also happens at the first call, because a client that has just listed the keys waits to hear that it has
+     * passed its last page.
+     */
     void keepAlive() {
-        if (System.nanoTime() - toldNanos < MARK_NANOS) {
+        boolean isDue = System.nanoTime() - toldNanos >= MARK_NANOS;
+        if (!isDue && hasBeenChecked) {
             return;
         }
         if (!busy.compareAndSet(false, true)) {
             stream.keepAlive(MARK_NANOS);
-        } else if (position().equals(told)) {
+            return;
+        }
+        hasBeenChecked = true;
+        // A client that resumed behind an unfinished entry would not get its mark.
+        if (ends.owed() == null && !position().equals(told)) {
+            tellPlace(position());
+            return;
+        }
+        if (isDue) {
             toldNanos = System.nanoTime();
             stream.keepAlive(0);
-            finishTask();
-        } else {
-            tellPlace(position());
         }
+        finishTask();
     }
 
     /** At once, in the midst of what is being sent: an end with manners would wait for the client to read it. */
