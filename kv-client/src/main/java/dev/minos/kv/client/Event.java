@@ -1,5 +1,8 @@
 package dev.minos.kv.client;
 
+import dev.minos.kv.client.internal.call.ClientJson;
+import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,5 +19,15 @@ public record Event(Kind kind, Bytes key, @Nullable Bytes value, long version, S
         DELETE,
         /** Its time to live expired. */
         EXPIRE
+    }
+
+    /** @throws IllegalArgumentException if this server-sent event is no change */
+    static Event of(String name, Map<String, @Nullable Object> json, String cursor) {
+        Bytes key = ClientJson.bytes(json, "key");
+        if (key == null) {
+            throw new IllegalArgumentException("an event without a key");
+        }
+        Kind kind = Kind.valueOf(name.toUpperCase(Locale.ROOT));
+        return new Event(kind, key, ClientJson.bytes(json, "value"), ClientJson.number(json, "version"), cursor);
     }
 }

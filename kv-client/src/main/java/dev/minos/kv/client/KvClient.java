@@ -272,7 +272,10 @@ public final class KvClient implements AutoCloseable {
      * so another watch that resumes at an early cursor of this one can repeat changes made during the listing.
      */
     public Watch listAndWatch(Bytes prefix, Consumer<Entry> listed) {
-        ListedPages pages = new ListedPages();
+        return listAndWatch(prefix, new ListedPages(), listed);
+    }
+
+    Watch listAndWatch(Bytes prefix, ListedPages pages, Consumer<Entry> listed) {
         Bytes after = null;
         do {
             Answer answer = await(async.listing(prefix, after, KEYS_A_PAGE, Level.CONSISTENT), Call.Need.Effect.READS);
@@ -284,6 +287,16 @@ public final class KvClient implements AutoCloseable {
         Watch watch = new Watch(async, prefix, pages.cursor(), pages);
         watch.begin();
         return watch;
+    }
+
+    /** Mirrors the keys with a prefix. The first state contains every write that was acknowledged before this call. */
+    public Mirror mirror(String prefix) {
+        return mirror(Bytes.of(prefix));
+    }
+
+    /** Mirrors the keys with a prefix. The first state contains every write that was acknowledged before this call. */
+    public Mirror mirror(Bytes prefix) {
+        return Mirror.open(this, prefix);
     }
 
     /**
@@ -418,7 +431,7 @@ public final class KvClient implements AutoCloseable {
         return new Cluster(async);
     }
 
-    /** Releases leases that are still held. Watches end when they are closed themselves. */
+    /** Releases leases that are still held. Watches and mirrors end when they are closed themselves. */
     @Override
     public void close() {
         async.close();

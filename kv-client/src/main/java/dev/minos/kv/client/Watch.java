@@ -11,16 +11,14 @@ import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * necessary, and resumes after the last change received. Changes are fetched as they are consumed: a slow reader holds
  * few of them, until the cluster has compacted the next change ({@link WatchCompactedException}).
  *
- * <p>Thread-safe, but the order is kept only if one thread at a time calls {@link #next}.
+ * <p>Thread-safe, but the order is kept only if one thread at a time calls {@link #next} or {@link #nextTransaction}.
  */
 public final class Watch implements AutoCloseable {
     static final String CLUSTER = ExpectedCluster.HEADER;
@@ -37,6 +35,8 @@ public final class Watch implements AutoCloseable {
     private static final int MOST_WAITING = 500;
     /** The node sends something every five seconds. */
     private static final Duration SILENCE = Duration.ofSeconds(15);
+    /** The status shows silence sooner than a connection is given up, because a false alarm costs nothing there. */
+    private static final Duration OVERDUE = Duration.ofSeconds(8);
 
     private static final long FIRST_PAUSE_MILLIS = 100;
     /** For a round through all nodes. */
@@ -48,13 +48,17 @@ public final class Watch implements AutoCloseable {
     private final Bytes prefix;
     private final ListedPages listed;
     private final Object lock = new Object();
-    private final Queue<Event> waiting = new ArrayDeque<>();
+    private final EventQueue waiting = new EventQueue();
     private @Nullable String received;
     private @Nullable String taken;
     private @Nullable KvException failure;
     private @Nullable Stream stream;
     private String cluster;
     private boolean closed;
+    /** Whether the reader last asked for a transaction, which is then fetched whole however large it is. */
+    private boolean wantsWhole;
+
+    private long servedNanos = System.nanoTime();
     private long pauseMillis = FIRST_PAUSE_MILLIS;
 
     Watch(AsyncKvClient client, Bytes prefix, @Nullable String cursor, ListedPages listed) {
@@ -103,28 +107,76 @@ public final class Watch implements AutoCloseable {
      * @throws IllegalStateException when the watch is closed
      */
     public Optional<Event> next(Duration patience) throws InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
         synchronized (lock) {
-            while (waiting.isEmpty()) {
-                if (closed) {
-                    throw new IllegalStateException("this watch is closed");
-                }
-                if (failure != null) {
-                    throw failure;
-                }
-                long left = deadline - System.nanoTime();
-                if (left <= 0) {
-                    return Optional.empty();
-                }
-                TimeUnit.NANOSECONDS.timedWait(lock, left);
+            wantsWhole = false;
+            if (!await(() -> waiting.size() > 0, patience)) {
+                return Optional.empty();
             }
-            Event event = waiting.remove();
-            taken = event.cursor();
+            Event event = waiting.take();
+            consumed(event);
+            return Optional.of(event);
+        }
+    }
+
+    /**
+     * The changes of the next transaction, batch, prefix delete or expiry; empty when none was complete in time. Concurrent
+     * writes that share a log entry come together. After {@link #next}, or a start at the cursor of a change, these may be the
+     * rest of a transaction. A node up to 0.8.0 shows the end only with its next change, or after five seconds.
+     *
+     * <p>It throws as {@link #next} does, and then withholds a transaction of which only a part has arrived.
+     */
+    public List<Event> nextTransaction(Duration patience) throws InterruptedException {
+        return nextWhole(waiting::hasWhole, patience);
+    }
+
+    /** As {@link #nextTransaction}, but also returns when the watch has read past these indexes without a change. */
+    List<Event> nextProgress(List<Long> known, Duration patience) throws InterruptedException {
+        return nextWhole(() -> waiting.hasWhole() || !waiting.consumed().equals(known), patience);
+    }
+
+    private List<Event> nextWhole(BooleanSupplier isOver, Duration patience) throws InterruptedException {
+        synchronized (lock) {
+            wantsWhole = true;
             if (stream != null) {
                 stream.more();
             }
-            return Optional.of(event);
+            if (!await(isOver, patience) || !waiting.hasWhole()) {
+                return List.of();
+            }
+            List<Event> events = waiting.takeWhole();
+            consumed(events.get(events.size() - 1));
+            return events;
         }
+    }
+
+    /** The caller holds the lock. Returns whether the condition came to hold in time. */
+    private boolean await(BooleanSupplier condition, Duration patience) throws InterruptedException {
+        long deadline = System.nanoTime() + patience.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (closed) {
+                throw new IllegalStateException("this watch is closed");
+            }
+            if (failure != null) {
+                throw failure;
+            }
+            long left = deadline - System.nanoTime();
+            if (left <= 0) {
+                return false;
+            }
+            TimeUnit.NANOSECONDS.timedWait(lock, left);
+        }
+        return true;
+    }
+
+    private void consumed(Event last) {
+        taken = last.cursor();
+        if (stream != null) {
+            stream.more();
+        }
+    }
+
+    private boolean hasRoom(int limit) {
+        return waiting.size() < limit || (wantsWhole && !waiting.hasWhole());
     }
 
     /**
@@ -133,7 +185,16 @@ public final class Watch implements AutoCloseable {
      */
     public @Nullable String cursor() {
         synchronized (lock) {
-            return waiting.isEmpty() ? received : taken;
+            return waiting.size() == 0 ? received : taken;
+        }
+    }
+
+    /** Returns whether this watch is connected, and how far it has been read. */
+    public WatchStatus status() {
+        synchronized (lock) {
+            Duration silence = Duration.ofNanos(System.nanoTime() - servedNanos);
+            boolean isServed = !closed && failure == null && stream != null && stream.lines > 0;
+            return new WatchStatus(isServed && silence.compareTo(OVERDUE) < 0, silence, waiting.consumed());
         }
     }
 
@@ -329,7 +390,7 @@ public final class Watch implements AutoCloseable {
         }
 
         void more() {
-            if (full && waiting.size() <= MOST_WAITING / 2 && subscription != null) {
+            if (full && hasRoom(MOST_WAITING / 2) && subscription != null) {
                 full = false;
                 heardNanos = System.nanoTime();
                 subscription.request(1);
@@ -356,7 +417,10 @@ public final class Watch implements AutoCloseable {
                 }
                 heardNanos = System.nanoTime();
                 buffers.forEach(bytes -> splitter.accept(bytes, this::onLine));
-                if (waiting.size() < MOST_WAITING) {
+                if (lines > 0) {
+                    servedNanos = heardNanos;
+                }
+                if (hasRoom(MOST_WAITING)) {
                     subscription.request(1);
                 } else {
                     full = true;
@@ -378,14 +442,17 @@ public final class Watch implements AutoCloseable {
                     fail(new WatchCompactedException("this watch fell behind: its next events have been compacted"));
                     return;
                 }
+                if (id != null) {
+                    waiting.reach(id);
+                }
                 if (data != null && id != null) {
-                    if (waiting.isEmpty()) {
+                    if (waiting.size() == 0) {
                         taken = received; // what came before was taken, or was no change
                     }
                     Map<String, @Nullable Object> json = ClientJson.read(data.getBytes(StandardCharsets.UTF_8));
-                    Event event = event(kind, json, id);
+                    Event event = Event.of(kind, json, id);
                     if (!listed.reflect(event, json.get("group"))) {
-                        waiting.add(event);
+                        waiting.add(event, json.get("group"));
                     }
                 }
                 if (id != null) {
@@ -396,15 +463,6 @@ public final class Watch implements AutoCloseable {
                 // No node of ours sends this; to go on would be to leave out a change.
                 fail(new RequestRefusedException(200, "not_understood", "malformed event: " + data));
             }
-        }
-
-        private Event event(String name, Map<String, @Nullable Object> json, String cursor) {
-            Bytes key = ClientJson.bytes(json, "key");
-            if (key == null) {
-                throw new IllegalArgumentException("an event without a key");
-            }
-            Event.Kind known = Event.Kind.valueOf(name.toUpperCase(Locale.ROOT));
-            return new Event(known, key, ClientJson.bytes(json, "value"), ClientJson.number(json, "version"), cursor);
         }
 
         @Override

@@ -1,6 +1,6 @@
 package dev.minos.kv.client;
 
-/** The changes after this cursor are compacted, or the cluster was replaced: use {@link KvClient#listAndWatch}. */
+/** The changes after this cursor are compacted, or the cluster was replaced: list the keys again, as a {@link Mirror} does. */
 public final class WatchCompactedException extends KvException {
     private static final long serialVersionUID = 1;
 
