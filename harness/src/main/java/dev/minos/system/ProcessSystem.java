@@ -9,13 +9,13 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.internal.language.DiskTrouble;
 import dev.minos.fault.internal.support.InParallel;
 import dev.minos.system.internal.host.LocalHosts;
+import dev.minos.system.internal.host.LoggedErrors;
 import dev.minos.system.internal.host.Means;
 import dev.minos.system.internal.host.NodeHosts;
 import dev.minos.system.internal.host.NodeOutput;
 import dev.minos.system.internal.host.PortPlan;
 import dev.minos.system.internal.spi.Lifecycle;
 import dev.minos.system.internal.spi.Lifecycle.Readiness;
-import dev.minos.system.internal.spi.LoggedErrors;
 import dev.minos.system.internal.spi.Secrets;
 import dev.minos.system.internal.spi.StartLimit;
 import dev.minos.system.internal.spi.SystemFileException;
@@ -363,7 +363,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
                 Network links = wiring.network();
                 means) {
             if (ground.loss() != null) {
-                // The guard of the lost host has ended what ran there; nobody else could.
+                // The guard of the lost host has ended what ran there, which no other process could.
                 return;
             }
             ground.fetchLogs(directory, Secrets.of(this));

@@ -13,7 +13,7 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.internal.spi.LoggedErrors;
+import dev.minos.system.internal.host.LoggedErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -110,7 +110,7 @@ final class NodeFailures {
     }
 
     /**
-     * Returns a note for each crash, from logs that have been fetched. For a run that somebody has stopped, it returns
+     * Returns a note for each crash, from logs that have been fetched. For a run that was interrupted, it returns
      * only the crashes that were seen before.
      */
     List<Note> atTheEnd(List<NodeProcess.Exit> crashes) throws IOException, InterruptedException {

@@ -126,7 +126,7 @@ public record Replay(
 
     /**
      * Returns the line with which a fault is replayed. What was drawn stays as it was drawn. A fault that was aimed at
-     * a role is aimed at the node that has the role now: nobody decides which node is elected, and cutting off a node
+     * a role is aimed at the node that has the role now: any node may be elected, and cutting off a node
      * that does not lead this time would be another fault.
      */
     private static String again(String intent, String realised) {

@@ -277,7 +277,7 @@ public final class FencingPromise {
         return colon < 0 ? -1 : Long.parseLong(value.substring(0, colon));
     }
 
-    /** Returns how long the lock had to last, or 0 where nobody can say. */
+    /** Returns how long the lock had to last, or 0 if that is not known. */
     private static long ttlNanos(Operation acquire) {
         return acquire.argument() instanceof List<?> asked && asked.size() > 1 && asked.get(1) instanceof Long millis
                 ? TimeUnit.MILLISECONDS.toNanos(millis)

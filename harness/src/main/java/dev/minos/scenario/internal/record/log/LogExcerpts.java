@@ -1,8 +1,8 @@
 package dev.minos.scenario.internal.record.log;
 
 import dev.minos.fault.internal.process.ProcessGroup;
+import dev.minos.system.internal.host.LoggedErrors;
 import dev.minos.system.internal.host.NodeOutput;
-import dev.minos.system.internal.spi.LoggedErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -40,7 +40,7 @@ public final class FaultOutcomes {
     /** The faults that could not be healed, by id. */
     private final Map<Integer, FaultSpan> unhealed = new LinkedHashMap<>();
 
-    /** How many faults were in force and met nothing, and how many were healed after they had met something. */
+    /** How many faults were active and met nothing, and how many were healed after they had met something. */
     private int fruitless;
 
     private int fruitful;
@@ -87,7 +87,7 @@ public final class FaultOutcomes {
                 if (!fault.wasActive()) {
                     add(unshown, sentence);
                 } else if (entry.evidence().proven()) {
-                    // Healed for certain, and failed all the same: it was in force, and met nothing.
+                    // Healed for certain, and failed all the same: it was active, and met nothing.
                     add(skipped, sentence);
                     fruitless++;
                 } else {
@@ -226,7 +226,7 @@ public final class FaultOutcomes {
         return List.copyOf(unshown);
     }
 
-    /** Returns the faults that are in force still, as far as anybody knows, a sentence each. */
+    /** Returns the faults that may still be active, a sentence each. */
     public synchronized List<String> unhealed() {
         return unhealedApartFrom(List.of());
     }

@@ -1,6 +1,5 @@
-package dev.minos.system.internal.spi;
+package dev.minos.system.internal.host;
 
-import dev.minos.system.internal.host.NodeOutput;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
