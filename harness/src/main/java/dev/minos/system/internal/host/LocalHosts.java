@@ -91,7 +91,7 @@ public final class LocalHosts implements NodeHosts {
 
     /**
      * Returns a route to an address in the node's namespace. A socket that is made in the namespace stays there,
-     * the code that uses it.
+     * whichever thread uses it.
      */
     @Override
     public SocketRoute inside(String node, InetSocketAddress address) {
