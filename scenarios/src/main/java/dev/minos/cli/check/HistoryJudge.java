@@ -2,7 +2,7 @@ package dev.minos.cli.check;
 
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.internal.interpret.ModelChoice;
-import dev.minos.checker.internal.model.UnfitDataException;
+import dev.minos.checker.internal.invariant.UnfitDataException;
 import dev.minos.checker.txn.MalformedTransactionException;
 import dev.minos.history.Format;
 import dev.minos.history.History;

@@ -2,7 +2,6 @@ package dev.minos.checker.internal.invariant;
 
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.internal.budget.SearchBudget;
-import dev.minos.checker.internal.model.UnfitDataException;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;

@@ -1,7 +1,7 @@
 package dev.minos.checker.internal.jepsen;
 
 import dev.minos.checker.internal.invariant.Tally;
-import dev.minos.checker.internal.model.UnfitDataException;
+import dev.minos.checker.internal.invariant.UnfitDataException;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import java.util.ArrayList;

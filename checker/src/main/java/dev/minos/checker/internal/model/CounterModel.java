@@ -3,6 +3,7 @@ package dev.minos.checker.internal.model;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.CounterEngines;
 import dev.minos.checker.internal.Engines;
+import dev.minos.checker.internal.invariant.UnfitDataException;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.minos.checker.internal.model;
 
+import dev.minos.checker.internal.invariant.UnfitDataException;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;

@@ -3,6 +3,7 @@ package dev.minos.checker.internal.model;
 import dev.minos.checker.NilRead;
 import dev.minos.checker.internal.Engines;
 import dev.minos.checker.internal.MultiRegisterEngines;
+import dev.minos.checker.internal.invariant.UnfitDataException;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;

@@ -2,6 +2,7 @@ package dev.minos.checker.internal.model;
 
 import dev.minos.checker.internal.Engines;
 import dev.minos.checker.internal.ReturningCounterEngines;
+import dev.minos.checker.internal.invariant.UnfitDataException;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import org.jspecify.annotations.Nullable;

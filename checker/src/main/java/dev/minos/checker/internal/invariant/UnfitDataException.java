@@ -1,4 +1,4 @@
-package dev.minos.checker.internal.model;
+package dev.minos.checker.internal.invariant;
 
 import dev.minos.history.History;
 import java.util.stream.IntStream;
