@@ -58,6 +58,7 @@ final class Layout {
                             "checker.internal.doubt",
                             "checker.internal.explain",
                             "checker.internal.interpret",
+                            "checker.internal.invariant",
                             "checker.internal.model",
                             "checker.internal.normal",
                             "checker.internal.text",

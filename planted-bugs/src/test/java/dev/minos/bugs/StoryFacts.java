@@ -84,7 +84,7 @@ final class StoryFacts {
                         line -> some(steps("healed", line.group(1)), step -> near(nanos, begun(step))))
                 || ifIs(
                         text,
-                        "(n\\d) exits with code (\\d+)(: .*)?",
+                        "(n\\d) exits with code (\\d+)(; the end of its log has: .*)?",
                         line -> some(
                                 processes,
                                 exit -> near(nanos, time(exit))

@@ -127,7 +127,7 @@ public final class Mirror implements AutoCloseable {
      * {@code seen} itself when nothing changed in time. A slow caller skips states.
      */
     public Snapshot awaitChange(Snapshot seen, Duration patience) throws InterruptedException {
-        long until = System.nanoTime() + patience.toNanos();
+        long until = System.nanoTime() + TimeUnit.NANOSECONDS.convert(patience);
         synchronized (lock) {
             while (changes == seen.changes && failure == null && until - System.nanoTime() > 0) {
                 TimeUnit.NANOSECONDS.timedWait(lock, until - System.nanoTime());

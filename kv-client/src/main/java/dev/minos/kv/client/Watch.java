@@ -151,7 +151,7 @@ public final class Watch implements AutoCloseable {
 
     /** The caller holds the lock. Returns whether the condition came to hold in time. */
     private boolean await(BooleanSupplier condition, Duration patience) throws InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + TimeUnit.NANOSECONDS.convert(patience);
         while (!condition.getAsBoolean()) {
             if (closed) {
                 throw new IllegalStateException("this watch is closed");

@@ -25,7 +25,7 @@ record ClusterLines(Timeline timeline) {
     /** Returns which nodes last reported that they lead, and which faults are active at this moment. */
     String state(long nanos) {
         String leaders = timeline.statusesAt(nanos).values().stream()
-                .filter(StatusSample::leads)
+                .filter(status -> status.leads() && !isDown(status.node(), nanos) && !hasExited(status, nanos))
                 .map(status -> status.node() + " leads" + inTerm(status.term()) + "; ")
                 .collect(Collectors.joining());
         List<String> faults =
@@ -67,10 +67,24 @@ record ClusterLines(Timeline timeline) {
         return nanos - fault.fromNanos() < SLOW_INJECTION_NANOS ? "" : "; in effect by " + new Line(nanos, "").time();
     }
 
+    private boolean isDown(String node, long nanos) {
+        return timeline.topologyDuring(nanos, nanos).isDown(node);
+    }
+
+    private boolean hasExited(StatusSample since, long nanos) {
+        return timeline.crashes().stream()
+                .anyMatch(exit ->
+                        exit.node().equals(since.node()) && since.nanos() < exit.nanos() && exit.nanos() < nanos);
+    }
+
     private void addStatuses(List<Line> lines, @Nullable Operation write) {
         Map<String, StatusSample> latest = new HashMap<>();
         Map<String, StatusSample> reported = new HashMap<>();
         for (StatusSample status : timeline.statuses()) {
+            // A sample has the time of its request, which a paused node answers only later.
+            if (status.error() == null && isDown(status.node(), status.nanos())) {
+                continue;
+            }
             StatusSample before = latest.put(status.node(), status);
             if (status.leads() && (before == null || !before.leads() || before.term() != status.term())) {
                 lines.add(new Line(
@@ -80,6 +94,7 @@ record ClusterLines(Timeline timeline) {
             StatusSample earlier = status.error() == null ? reported.put(status.node(), status) : null;
             if (earlier != null
                     && earlier.term() + earlier.commit() > 0
+                    && !NodeRow.status(earlier, "").equals(NodeRow.status(status, ""))
                     && (!earlier.equals(before) || status.term() < earlier.term())) {
                 lines.add(new Line(
                         status.nanos(),

@@ -73,8 +73,12 @@ public record Story(String title, List<Line> lines) {
         }
         ClusterLines cluster = new ClusterLines(run.timeline());
         List<Line> lines = new ArrayList<>(nearest(cluster.events(symptom.write()), symptom.fromNanos(), own));
-        lines.add(new Line(symptom.fromNanos(), cluster.state(symptom.fromNanos())));
-        lines.addAll(own);
+        // An event at the moment of the symptom follows it, unless the symptom tells of it already.
+
+        lines.removeIf(
+                event -> own.stream().anyMatch(line -> line.nanos == event.nanos && line.text.startsWith(event.text)));
+        lines.addAll(0, own);
+        lines.add(0, new Line(symptom.fromNanos(), cluster.state(symptom.fromNanos())));
         lines.sort(Comparator.comparingLong(Line::nanos));
         return new Story(symptom.title(), lines);
     }

@@ -31,6 +31,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -184,7 +185,8 @@ record Symptom(
                                 : " exits with code " + clause.exitCode());
                 String message = crash.details().message().isEmpty()
                         ? ""
-                        : ": " + crash.details().message();
+                        : (clause.kind() == Clause.Kind.CRASH_LINE ? ": " : "; the end of its log has: ")
+                                + crash.details().message();
                 long at = nanos.getAsLong();
                 return new Symptom(
                         what + " at " + Phrases.seconds(at) + message, at, List.of(new Line(at, what + message)), null);
@@ -194,13 +196,19 @@ record Symptom(
     }
 
     private static OptionalLong timeOf(RecordedRun run, Clause crash) throws IOException {
-        if (crash.kind() == Clause.Kind.CRASH_LINE) {
-            return run.log(crash.node(), List.of()).timeOf(crash.logged());
+        boolean isLine = crash.kind() == Clause.Kind.CRASH_LINE;
+        LongStream exits = run.timeline().crashes().stream()
+                .filter(exit -> exit.node().equals(crash.node()) && (isLine || exit.exitCode() == crash.exitCode()))
+                .mapToLong(Timeline.Crash::nanos);
+        if (!isLine) {
+            return exits.findFirst();
         }
-        return run.timeline().crashes().stream()
-                .filter(exit -> exit.node().equals(crash.node()) && exit.exitCode() == crash.exitCode())
-                .mapToLong(Timeline.Crash::nanos)
-                .findFirst();
+        // A line without a time of its own is dated when Minos reads it, which can be after the exit. A crashed node
+        // stays down.
+        OptionalLong logged = run.log(crash.node(), List.of()).timeOf(crash.logged());
+        return logged.isEmpty()
+                ? logged
+                : LongStream.concat(logged.stream(), exits).min();
     }
 
     /** Tells what clients got during a stall or, for any other failure, since the last fault, and how the nodes ended. */
