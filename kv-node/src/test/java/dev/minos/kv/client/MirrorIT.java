@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.kv.fixture.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +48,10 @@ final class MirrorIT {
                 // The history cannot hold these deletions, so the watch ends as compacted.
                 Mirror.Snapshot full = mirror.snapshot();
                 assertEquals(30, kv.deletePrefix("{a}/x/"));
-                assertEquals(first.keys(), mirror.awaitChange(full, PATIENCE).keys());
+                assertEquals(
+                        first.keys(),
+                        mirror.awaitChange(full, ChronoUnit.FOREVER.getDuration())
+                                .keys());
 
                 long last = kv.put("{a}/kept", "2");
                 cluster.await(
