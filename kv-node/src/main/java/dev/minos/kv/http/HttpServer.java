@@ -33,6 +33,7 @@ import dev.minos.kv.security.Tls;
 import dev.minos.kv.server.Admission;
 import dev.minos.kv.server.Admission.Priority;
 import dev.minos.kv.server.Listener;
+import dev.minos.kv.server.RequestBatches;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.handlers.HttpContinueReadHandler;
 import io.undertow.util.Headers;
@@ -59,6 +60,7 @@ public final class HttpServer implements AutoCloseable {
     /** Large bodies wait for memory and are parsed here, and not on the workers. {@link Heap#REQUESTS} bounds the queue. */
     private static final Executor LARGE_BODIES = ReadThreads.pool("minos-large-requests", 4);
 
+    private final RequestBatches batches = new RequestBatches(Duration.ofMillis(5));
     private final HttpSettings settings;
     private final Executor executor;
     private final PeerHttp peers;
@@ -231,7 +233,7 @@ public final class HttpServer implements AutoCloseable {
                 route.body() || UnusedFields.refusesBody(exchange, route),
                 ClientTimeouts.LONGEST,
                 body -> exchange.dispatch(
-                        exchange.getConnection().getWorker(), () -> run(exchange, target, route, body, now)));
+                        batches.executor(exchange.getIoThread()), () -> run(exchange, target, route, body, now)));
     }
 
     private void run(HttpServerExchange exchange, Target target, Route route, byte[] body, @Nullable Serving now) {
