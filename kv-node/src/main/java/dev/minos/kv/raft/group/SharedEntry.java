@@ -37,7 +37,7 @@ final class SharedEntry {
 
     /** A write that waits, and what decides with which others it may share an entry. */
     record Member(Command write, CompletableFuture<Result> answer, List<Object> keysAndClient, long bytes) {
-        /** Null for a command that needs an entry of its own in this log format. */
+        /** Returns null for a command that is proposed at once and alone in this log format. */
         static @Nullable Member of(Command command, int format) {
             if (command instanceof Command.Write write) {
                 return naming(write, write.changes(), write.conditions());
@@ -56,6 +56,9 @@ final class SharedEntry {
                             || (command instanceof Command.Consul consul
                                     && consul.request() instanceof Request.Renew))) {
                 // Unlike a key, a lease shows the earlier changes of its entry.
+                return naming(command, List.of(), List.of());
+            }
+            if (command instanceof Command.GrantLease) {
                 return naming(command, List.of(), List.of());
             }
             Operation operation = unconditional(command);
@@ -114,6 +117,12 @@ final class SharedEntry {
         return null;
     }
 
+    static SharedEntry of(Member only) {
+        SharedEntry entry = new SharedEntry();
+        entry.add(only);
+        return entry;
+    }
+
     List<Member> members() {
         return members;
     }
@@ -133,6 +142,25 @@ final class SharedEntry {
         return bytes >= MOST_BYTES || members.size() == MOST_WRITES;
     }
 
+    /**
+     * Returns the log entries for these commands. A lease is named after the index of its entry, so each grant needs its
+     * own. Entries that are proposed in a row still share their syncs and messages.
+     */
+    List<SharedEntry> split() {
+        SharedEntry others = new SharedEntry();
+        List<SharedEntry> entries = new ArrayList<>(List.of(others));
+        for (Member member : members) {
+            if (member.write instanceof Command.GrantLease) {
+                entries.add(of(member));
+            } else {
+                others.members.add(member);
+            }
+        }
+        entries.removeIf(entry -> entry.members.isEmpty());
+        return entries;
+    }
+
+    /** Returns the command of one of the entries that {@link #split} returns. */
     Command command() {
         Command first = members.get(0).write;
         if (members.size() == 1) {

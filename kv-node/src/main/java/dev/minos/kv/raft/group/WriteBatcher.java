@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -109,30 +110,38 @@ public final class WriteBatcher {
         return due;
     }
 
-    private void propose(SharedEntry entry) {
+    private void propose(SharedEntry due) {
         long began = nanoTime.getAsLong();
-        proposer.apply(entry.command()).whenComplete((result, failure) -> {
-            SharedEntry next = next(entry.members().size(), nanoTime.getAsLong() - began);
-            if (next != null) {
-                executor.execute(() -> propose(next));
-            }
-            if (failure != null) {
-                entry.members().forEach(member -> member.answer().completeExceptionally(failure));
-            } else if (entry.isRejectedTogether(result)) {
-                executor.execute(() -> entry.members().forEach(this::proposeAlone));
-            } else {
-                entry.answer(result);
-            }
-        });
+        List<SharedEntry> entries = due.split();
+        AtomicInteger unanswered = new AtomicInteger(entries.size());
+        for (SharedEntry entry : entries) {
+            proposer.apply(entry.command()).whenComplete((result, failure) -> {
+                if (unanswered.decrementAndGet() == 0) {
+                    proposeNext(due.members().size(), nanoTime.getAsLong() - began);
+                }
+                if (failure != null) {
+                    entry.members().forEach(member -> member.answer().completeExceptionally(failure));
+                } else if (entry.isRejectedTogether(result)) {
+                    executor.execute(() -> entry.members().forEach(this::proposeAlone));
+                } else {
+                    entry.answer(result);
+                }
+            });
+        }
+    }
+
+    private void proposeNext(int answered, long tookNanos) {
+        SharedEntry next = next(answered, tookNanos);
+        if (next != null) {
+            executor.execute(() -> propose(next));
+        }
     }
 
     private void proposeAlone(Member member) {
-        SharedEntry alone = new SharedEntry();
-        alone.add(member);
         synchronized (this) {
             underWay++;
         }
-        propose(alone);
+        propose(SharedEntry.of(member));
     }
 
     /** After an answer: the writes that waited for it, unless they now wait for more. */
