@@ -246,7 +246,7 @@ final class TokenGrantsIT {
                 case "prefix", "after", "key" -> any(PREFIXES);
                 case "lease" -> String.valueOf(any(leases));
                 case "level" -> any(List.of("consistent", "default", "stale"));
-                case "all", "purge" -> String.valueOf(random.nextBoolean());
+                case "all", "purge", "ends" -> String.valueOf(random.nextBoolean());
                 case "limit" -> String.valueOf(1 + random.nextInt(KEYS.size()));
                 case "ttl" -> "1h";
                 case "group", "flags" -> "0";

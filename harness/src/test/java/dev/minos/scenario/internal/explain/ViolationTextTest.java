@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Anomaly;
 import dev.minos.scenario.Expectation;
@@ -32,7 +33,7 @@ class ViolationTextTest {
     }
 
     @Test
-    void theRolesOfTheNodesFollowTheOperations(@TempDir Path directory) throws IOException {
+    void anOperationIsToldWithTheRolesOfItsNodeAroundThatTime(@TempDir Path directory) throws IOException {
         Files.writeString(directory.resolve("history.jsonl"), """
                 {"index":4,"time":22,"process":0,"type":"invoke","f":"read","key":"a","node":"n2"}
                 {"index":5,"time":23,"process":0,"type":"ok","f":"read","key":"a","value":47,"node":"n2"}
@@ -41,10 +42,14 @@ class ViolationTextTest {
                 {"time":20,"node":"n2","role":"follower","term":7}
                 {"time":30,"node":"n2","role":"leader","term":8}
                 """);
-        List<String> lines = ViolationText.lines(List.of(violated("scan", Expectation.KEPT)), directory);
-        assertEquals(
-                "  #4: Around that time, n2 was a follower in term 7, then the leader in term 8.",
-                lines.get(lines.size() - 3));
+        RecordedRun run = new RecordedRun(directory);
+
+        String line = new OperationLines(run.timeline())
+                .of(run.history().operation(0), "")
+                .text();
+
+        assertTrue(line.startsWith("n2 returns 47 to #4, the read of a,"), line);
+        assertTrue(line.endsWith("; n2 is a follower in term 7 or the leader in term 8"), line);
     }
 
     @Test

@@ -94,7 +94,7 @@ final class CandidateTest {
         Candidate widened = FaultsOnly.of(episode("1s " + KILL), 1).untried().widened(EnumSet.allOf(Widening.class));
         assertEquals(EnumSet.allOf(Widening.class), widened.widenings());
         assertEquals(
-                EnumSet.of(Widening.EARLIER_WRITES),
+                EnumSet.of(Widening.EARLIER_WRITES, Widening.OTHER_WORKLOADS),
                 widened.keeping(position -> false).widenings());
     }
 
