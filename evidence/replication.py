@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prints how much of their time searches have spent on replication, for docs/evidence/search.md#replication.
+"""Prints how much of their time searches have spent on replication, for evidence/README.md.
 
 It reads only what the journals of release 0.6.0 have too, so that builds can be compared.
 """

@@ -281,7 +281,9 @@ class ReportPageIT {
             browser.find("#runs summary").click();
             browser.picture("serve");
             browser.find("#runs button").click();
-            browser.await("document.querySelector('h1')?.textContent === '1 of 1 run'");
+            browser.await("document.querySelector('h1')?.textContent === '0 of 1 run'");
+            assertTrue(browser.find("[role=status]").getText().endsWith("763124056 was deleted."));
+            browser.picture("serve-deleted");
         }
         assertFalse(Files.exists(run));
     }

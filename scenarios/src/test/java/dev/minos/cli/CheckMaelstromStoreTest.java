@@ -132,7 +132,7 @@ final class CheckMaelstromStoreTest {
     @Test
     void theFinalPollsOfKafkaComeFromTheTextHistory() throws IOException {
         run("kafka", edn("0|send|[[:send \"7\" 1]]|ok|[[:send \"7\" [0 1]]]", "1|poll|[[:poll]]|ok|[[:poll]]"));
-        check(64, "only in history.txt");
+        check(65, "only in history.txt");
         String sent = "0\t:invoke\t:send\t[[:send \"7\" 1]]\n0\t:ok\t:send\t[[:send \"7\" [0 1]]]\n";
         String polled = sent + "1\t:invoke\t:poll\t[[:poll]]\n1\t:ok\t:poll\t";
         Files.writeString(run.resolve("history.txt"), polled + "[[:poll {\"7\" [[0 1]]}]]\n");

@@ -91,7 +91,7 @@ final class SearchIT {
         assertEquals(List.of("episode", "journals", "junit.xml", "report.html"), names(home));
 
         Path second = directory.resolve("second");
-        minos(2, search + "--nodes 1 --time 200ms --shard 2/2 --out " + second, "Too little was tested");
+        minos(2, search + "--nodes 1 --time 1s --shard 2/2 --out " + second, "Too little was tested");
         assertEquals(List.of("journals", "junit.xml", "report.html"), names(second.resolve("search-map.py")));
 
         minos(2, "report --exit-code " + second, "Too little was tested");

@@ -38,7 +38,7 @@ class SampleHistoriesTest {
             for (Path file : sorted) {
                 sizes.add(Histories.read(file).size());
             }
-            assertEquals(List.of(2, 2, 5, 5, 2, 3, 3, 105, 105, 7), sizes);
+            assertEquals(List.of(2, 2, 7, 5, 5, 5, 2, 3, 3, 105, 105), sizes);
         }
     }
 }
