@@ -113,7 +113,7 @@ final class StoryIT {
             Path search = directory.resolve("runs/latest").toRealPath();
 
             browser.open(search.resolve("report.html"));
-            browser.find("#verdict a[href='#finding-1']").click();
+
             browser.find("#finding-1 .story li:last-child > details > summary").click();
 
             assertTrue(

@@ -161,6 +161,7 @@ final class UiIT {
 
     private static void aConflictOverwritesNothing(UiPage page) throws Exception {
         page.open("app/", "app/a");
+        browser.run("document.activeElement.blur()");
         page.put("app/a", "live");
         page.awaitText("#value", "live");
         browser.find("#value").sendKeys(" and mine");
