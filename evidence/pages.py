@@ -153,10 +153,10 @@ def texts(data: Path) -> dict[str, str]:
     """The generated part of each page, by the page's name."""
     build = json.loads((data / "build.json").read_text())
     source = f"Measured on commit {build['commit']}, on an idle machine with {build['machine']}.\n\n"
-    # The writes may have been measured by themselves, on a later commit.
-    writes_source = source.replace(build["commit"], build.get("writes", build["commit"]))
     if not build.get("complete"):
         source += "**The measurement is incomplete.**\n\n"
+    # The writes may have been measured by themselves, on a later commit.
+    writes_source = source.replace(build["commit"], build.get("writes", build["commit"]))
     rows = list(csv.DictReader(lines(data / "writes.tsv"), delimiter="\t"))
     return {
         "search.md": source + search(read(data / "search.jsonl")),
