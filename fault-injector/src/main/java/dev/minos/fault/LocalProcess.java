@@ -323,7 +323,7 @@ public final class LocalProcess implements LoggedProcess {
     @Override
     public synchronized boolean isAlive() {
         if (process != null && !process.isAlive()) {
-            // Whoever learns of the exit may read the end of the log next.
+            // A caller that learns of the exit may read the end of the log next.
             endOutput();
             return false;
         }
