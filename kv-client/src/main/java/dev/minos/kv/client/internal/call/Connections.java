@@ -82,7 +82,7 @@ public final class Connections {
     public <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpRequest request, HttpResponse.BodyHandler<T> body) {
         String host = request.uri().getHost();
         boolean isLiteral = host.startsWith("[") || host.chars().allMatch(c -> c == '.' || Character.isDigit(c));
-        return isLiteral ? byName.sendAsync(request, body) : new Exchange<>(request, body).begin();
+        return isLiteral ? ReceivedResponse.of(byName, request, body, executor) : new Exchange<>(request, body).begin();
     }
 
     /** Whether a request with this failure has definitely not reached a server. */
@@ -175,7 +175,8 @@ public final class Connections {
         }
 
         private void send(HttpClient http, HttpRequest attempt, int index) {
-            CompletableFuture<HttpResponse<T>> sent = http.sendAsync(attempt, head -> answered(head, attempt, index));
+            CompletableFuture<HttpResponse<T>> sent =
+                    ReceivedResponse.of(http, attempt, head -> answered(head, attempt, index), executor);
             result.whenComplete((response, thrown) -> {
                 if (thrown != null) {
                     sent.cancel(true);
