@@ -56,7 +56,16 @@ final class Wire implements AutoCloseable {
 
     /** Sends a request and takes the whole answer; its status. */
     int exchange(byte[] request) throws IOException {
+        send(request);
+        return receive();
+    }
+
+    void send(byte[] request) throws IOException {
         socket.getOutputStream().write(credentials.authorize(request));
+    }
+
+    /** Reads the whole response to the last request, and returns its status. */
+    int receive() throws IOException {
         int end = endOfHead();
         String head = new String(buffer, from, end - from, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
         int status = Integer.parseInt(head, 9, 12, 10);

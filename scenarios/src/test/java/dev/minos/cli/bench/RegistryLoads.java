@@ -1,35 +1,35 @@
 package dev.minos.cli.bench;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.minos.cli.bench.RegistryApi.Request;
 import dev.minos.cli.bench.targets.Spread;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
-/** What a service registry asks of one running cluster of Minos or etcd, over HTTP. It needs Linux. One thread. */
+/** Times the requests of a service registry at one running cluster of Minos or etcd. It needs Linux. One thread. */
 final class RegistryLoads {
     private static final int CLIENTS = 64;
-    private static final String VALUE = "v".repeat(128);
 
     private final BenchCluster cluster;
-    private final boolean isEtcd;
+    private final HttpApi http;
+    private final List<RegistryApi> apis;
     private final List<ProcessHandle> nodes = new ArrayList<>();
     private final Map<String, List<Double>> figures = new LinkedHashMap<>();
 
     /** @param home the nodes' working directories are below it */
     RegistryLoads(BenchCluster cluster, Path home) throws IOException {
         this.cluster = cluster;
-        this.isEtcd = cluster instanceof EtcdCluster;
+        this.http = new HttpApi(cluster);
+        this.apis = cluster instanceof EtcdCluster
+                ? List.of(http)
+                : List.of(http, new JavaClientApi(cluster), new ConsulApi(cluster));
         for (ProcessHandle process : ProcessHandle.current().descendants().toList()) {
             Path directory = Path.of("/proc/" + process.pid(), "cwd");
             if (Files.exists(directory) && directory.toRealPath().startsWith(home.toRealPath())) {
@@ -38,21 +38,17 @@ final class RegistryLoads {
         }
     }
 
-    /** Lets the clusters take turns, and prints their figures, each with the ratio of the first cluster's median to it. */
+    /** Lets the clusters take turns, and prints their figures, each with its ratio to that of the last cluster over HTTP. */
     static void compare(List<RegistryLoads> all, int rounds) throws IOException, InterruptedException {
         for (RegistryLoads each : all) {
             each.add("MiB resident per node, after the puts", each.residentMebibytes());
-            each.rate(each::transactions, Duration.ofSeconds(2));
-            each.rate(each::renewals, Duration.ofSeconds(1));
-            each.reads(1, Duration.ofSeconds(2));
         }
-        for (int round = 0; round < rounds; round++) {
-            for (RegistryLoads each : all) {
-                each.add("transactions/s", each.rate(each::transactions, Duration.ofSeconds(1)));
-                each.add("lease renewals/s", each.rate(each::renewals, Duration.ofSeconds(1)));
-                each.add("linearizable reads/s, one client", each.reads(1, Duration.ofSeconds(1)));
-                each.add("linearizable reads/s", each.reads(CLIENTS, Duration.ofSeconds(1)));
-                each.add("lease grants/s", each.rate(each::grants, Duration.ofSeconds(1)));
+        for (Request request : requests()) {
+            // The first round only warms the code of the nodes and of their clients.
+            for (int round = 0; round <= rounds; round++) {
+                for (RegistryLoads each : all) {
+                    each.measure(request, round > 0);
+                }
             }
         }
         for (int round = 0; round < Integer.getInteger("watch-rounds", rounds); round++) {
@@ -61,76 +57,48 @@ final class RegistryLoads {
             }
         }
         for (RegistryLoads each : all) {
-            each.figures.forEach((name, values) -> System.out.printf(
+            each.print(all.get(all.size() - 1));
+            each.apis.forEach(RegistryApi::close);
+        }
+    }
+
+    private static List<Request> requests() {
+        String chosen = System.getProperty("requests");
+        return chosen == null
+                ? List.of(Request.values())
+                : Stream.of(chosen.split(",")).map(Request::valueOf).toList();
+    }
+
+    private void measure(Request request, boolean counts) throws IOException, InterruptedException {
+        Load load = new Load(cluster, Duration.ofMillis(counts ? 250 : 1500), Duration.ofSeconds(1));
+        for (RegistryApi api : apis) {
+            double rate = load.run(api.name(), Operation.WRITE, CLIENTS, node -> api.open(request, node))
+                    .perSecond();
+            if (counts) {
+                add(request + "/s, " + api.name(), rate);
+            }
+        }
+        if (cluster instanceof EtcdCluster && request == Request.LINEARIZABLE_READ && counts) {
+            add(
+                    request + "/s, gRPC",
+                    load.run("gRPC", Operation.LINEARIZABLE_READ, CLIENTS).perSecond());
+        }
+    }
+
+    private void print(RegistryLoads peer) {
+        figures.forEach((name, values) -> {
+            List<Double> theirs = peer.figures.get(name.replaceFirst("/s, .*", "/s, HTTP"));
+            System.out.printf(
                     "| %s | %s | %s | %.2f |%n",
-                    each.cluster.name(),
+                    cluster.name(),
                     name,
                     new Spread(values).text("%,.2f"),
-                    new Spread(all.get(0).figures.getOrDefault(name, List.of())).median()
-                            / new Spread(values).median()));
-        }
+                    theirs == null ? Double.NaN : new Spread(values).median() / new Spread(theirs).median());
+        });
     }
 
     private void add(String name, double value) {
         figures.computeIfAbsent(name, none -> new ArrayList<>()).add(value);
-    }
-
-    private double rate(Load.Connector connector, Duration time) throws IOException, InterruptedException {
-        return new Load(cluster, Duration.ofMillis(500), time)
-                .run("HTTP", Operation.WRITE, CLIENTS, connector)
-                .perSecond();
-    }
-
-    /** Returns the rate of the faster API. */
-    private double reads(int clients, Duration time) throws IOException, InterruptedException {
-        Load load = new Load(cluster, Duration.ofMillis(250), time);
-        double best = 0;
-        for (String protocol : isEtcd ? cluster.protocols() : List.of("HTTP")) {
-            best = Math.max(
-                    best,
-                    load.run(protocol, Operation.LINEARIZABLE_READ, clients).perSecond());
-        }
-        return best;
-    }
-
-    private Session grants(String node) throws IOException {
-        byte[] grant = isEtcd
-                ? request(node, "POST", "/v3/lease/grant", "{'TTL':3600}")
-                : request(node, "POST", "/lease?ttl=1h", "");
-        return session(node, isEtcd ? "\"TTL\"" : "\"ttlMillis\"", key -> grant);
-    }
-
-    /** Each compares one key and writes another. */
-    private Session transactions(String node) throws IOException {
-        String json = isEtcd
-                ? "{'compare':[{'key':'%s','target':'CREATE','createRevision':0}],'success':[{'requestPut':{'key':'%s','value':'%s'}}]}"
-                : "{'compare':[{'key':'%s','absent':true}],'success':[{'op':'put','key':'%s','value':'%s'}]}";
-        return session(
-                node,
-                "\"succeeded\":true",
-                key -> request(
-                        node,
-                        "POST",
-                        isEtcd ? "/v3/kv/txn" : "/txn",
-                        json.formatted(text("lock-" + key), text("bench-" + key), text(VALUE))));
-    }
-
-    private Session renewals(String node) throws IOException {
-        Requests requests = new Requests(cluster.httpOf(node));
-        String granted = isEtcd
-                ? requests.send("POST", "/v3/lease/grant", "{\"TTL\":3600}")
-                : requests.send("POST", "/lease?ttl=1h", "");
-        String id = granted.replaceAll("(?s).*\"(?:ID|lease)\":\"?(\\d+).*", "$1");
-        byte[] renewal = isEtcd
-                ? request(node, "POST", "/v3/lease/keepalive", "{'ID':'" + id + "'}")
-                : request(node, "PUT", "/lease/" + id, "");
-        return session(node, isEtcd ? "\"TTL\"" : "\"ttlMillis\"", key -> renewal);
-    }
-
-    private Session session(String node, String success, IntFunction<byte[]> request) throws IOException {
-        Wire wire = new Wire(cluster.httpOf(node), BenchCluster.ANSWER);
-        return BenchCluster.session(
-                wire, request, status -> status == 200 && wire.body().contains(success));
     }
 
     private void besideWatches(List<Integer> counts) throws IOException, InterruptedException {
@@ -140,9 +108,7 @@ final class RegistryLoads {
         try {
             for (int count : counts) {
                 while (watches.size() < count) {
-                    Socket socket = new Socket();
-                    watches.add(socket);
-                    watch(socket, leader, "idle/" + watches.size());
+                    watches.add(http.watch(leader, "idle/" + watches.size()));
                 }
                 // Where keep-alive messages matter, the time covers one for each watch.
                 double beside = cpuNanosPerWrite(Duration.ofSeconds(count > 1000 ? 6 : 2));
@@ -152,28 +118,6 @@ final class RegistryLoads {
             for (Socket socket : watches) {
                 socket.close();
             }
-        }
-    }
-
-    private void watch(Socket socket, String node, String name) throws IOException {
-        InetSocketAddress address = cluster.httpOf(node);
-        socket.setSoLinger(true, 0);
-        socket.setSoTimeout((int) BenchCluster.ANSWER.toMillis());
-        socket.connect(address);
-        socket.getOutputStream()
-                .write(
-                        isEtcd
-                                ? request(
-                                        node,
-                                        "POST",
-                                        "/v3/watch",
-                                        "{'create_request':{'key':'%s','range_end':'%s'}}"
-                                                .formatted(text(name + "/"), text(name + "0")))
-                                : request(node, "GET", "/watch?prefix=" + name + "/", ""));
-        String expected = "HTTP/1.1 200";
-        String status = new String(socket.getInputStream().readNBytes(expected.length()), UTF_8);
-        if (!status.equals(expected)) {
-            throw new IOException("The watch of " + name + " got " + status + " from " + cluster.name() + ".");
         }
     }
 
@@ -201,14 +145,5 @@ final class RegistryLoads {
             kibibytes += Double.parseDouble(status.replaceAll("(?s).*VmRSS:\\s*(\\d+).*", "$1"));
         }
         return kibibytes / 1024 / cluster.nodes().size();
-    }
-
-    private byte[] request(String node, String method, String path, String json) {
-        return Wire.request(
-                method, path, cluster.httpOf(node), "", json.replace('\'', '"').getBytes(UTF_8));
-    }
-
-    private String text(String plain) {
-        return isEtcd ? Base64.getEncoder().encodeToString(plain.getBytes(UTF_8)) : plain;
     }
 }

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * machine whose speed drifts treats them alike. Each argument is {@code etcd}, {@code consul}, or the launcher of a build of
  * Minos, optionally followed by a comma and options for its JVM. The system properties are {@code warm-up}, in seconds,
  * {@code rounds}, and {@code results}, a file that gets every measurement of puts. {@code -Dregistry=true} adds the
- * measurements of {@link RegistryLoads}, {@code -Dwatch-rounds=0} omits those of watches, and
+ * measurements of {@link RegistryLoads}, of which {@code -Drequests=PUT,LEASE_GRANT} selects some and
+ * {@code -Dwatch-rounds=0} omits those beside idle watches.
  * {@code -Dclients=1,64} selects the columns. {@code -Dtls=true} measures the puts of Minos and etcd with TLS on both ports.
  */
 public final class WarmWritesBench {
