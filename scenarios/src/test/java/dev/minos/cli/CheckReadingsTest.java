@@ -126,4 +126,32 @@ class CheckReadingsTest {
     void aModelRefusesDataWithItsLine(String model, String text, String pattern) throws IOException {
         assertFinds("^65 minos: \\S*h:" + pattern, text, "--model " + model);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            [0 dequeue null 4//,'q':'b'][0 dequeue null 1//,'q':'a']                             | ^2.*"q" the key
+            [0 dequeue null 3//,'q':'a'][0 dequeue null 2//,'q':'b']                             | ^2.*"q" the key
+            [0 dequeue null 4//,'q':'b'][0 dequeue null 3//,'q':'a']                             | ^1
+            [0 dequeue null 4//,'q':'b'][0 dequeue null 1//,'q':'a'][0 dequeue null 2//,'q':'b'][0 dequeue null 2//,'q':'b'] | ^1
+            """)
+    void anIndeterminateUpdateWithoutAKeyMayConcernAnyOne(String dequeues, String pattern) throws IOException {
+        String enqueues = "[0 enqueue 1 1//,'q':'a'][0 enqueue 2 2//,'q':'b'][0 enqueue 3 3//,'q':'a']"
+                + "[0 enqueue 4 4//,'q':'b']";
+        String lost = "{'process':1,'type':'invoke','f':'dequeue'};{'process':1,'type':'info','f':'dequeue'};";
+        assertFinds(pattern, enqueues + lost + dequeues, "--model queue");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            [1 write 0 0//,'found':false]                               | ^2.*key is absent
+            [2 read null 100//,'found':true][1 write 0 0//,'found':true] | ^0
+            """)
+    void aFlagThatWritesHaveTooIsContextOnlyIfItsKeyOutlivesIt(String end, String pattern) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (int value = 1; value <= 100; value++) {
+            text.append(
+                    "[1 write %1$d %1$d//,'found':%2$b][2 read null %1$d//,'found':true]".formatted(value, value > 1));
+        }
+        assertFinds(pattern, text + "[2 read null 100//,'found':false]".repeat(20) + end, null);
+    }
 }

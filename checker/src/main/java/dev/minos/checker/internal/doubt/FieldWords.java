@@ -163,13 +163,16 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
 
     /**
      * Returns whether a field that looks like context may be a response to queries. A rare response follows the time
-     * or the process too, but circumstances also change for writes, or have more words than "found" and "not found".
+     * or the process too, but circumstances also change for writes, or have more words than "found" and "not found". A
+     * write may report whether it found its key too, so a flag that is false is context only if a key outlives that.
      */
     boolean mayRespondToQueries(Question question) {
         HistoryFacts evidence = question.evidence();
         BitSet writes = evidence.where(op -> evidence.role(op) == HistoryFacts.Role.WRITE && words.apply(op) != null);
         BitSet answered = evidence.where(op -> evidence.returnsData(op) && !at(op).isEmpty());
-        return writes.stream().mapToObj(this::at).distinct().count() < 2
+        BitSet denied = HistoryFacts.among(answered, op -> at(op).equals("false"));
+        boolean mayBeLoss = !denied.isEmpty() && !evidence.isOutlived(denied);
+        return (writes.stream().mapToObj(this::at).distinct().count() < 2 || mayBeLoss)
                 && answered.stream().mapToObj(this::at).distinct().count() <= 2;
     }
 

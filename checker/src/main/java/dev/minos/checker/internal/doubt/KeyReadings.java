@@ -7,7 +7,9 @@ import dev.minos.checker.internal.doubt.HistoryFacts.Role;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
+import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.history.Values;
 import dev.minos.history.internal.column.Origin;
 import dev.minos.history.internal.format.FieldRule;
 import java.util.ArrayList;
@@ -132,16 +134,62 @@ record KeyReadings(Question question, FieldWords field, String yes, String no) {
         return field.at(op).isEmpty() && !(field.isUnused() && question.history.outcome(op) == Outcome.OK);
     }
 
-    /** Returns the history with this key. It leaves out the operations that may concern any key, and the reads of their values. */
+    /**
+     * Returns the history with this key, in which an update without a key or a value, such as an indeterminate delete, does
+     * the most good. Such updates are tried at each violated key in turn, and a key that they explain is left out.
+     */
     History history() {
+        History history = question.history;
+        BitSet movable = question.evidence()
+                .where(op -> isUnplaced(op)
+                        && history.outcome(op) == Outcome.INFO
+                        && !history.f(op).equals(Operation.READ)
+                        && history.argument(op) == Values.NULL);
+        History keyed = historyWith(movable, "");
+        BitSet explained = new BitSet();
+        BitSet violated = movable.isEmpty() ? movable : violatedKey(keyed, movable);
+        // Each of these updates explains one key at most.
+        for (int left = movable.cardinality(); left > 0 && !violated.isEmpty(); left--) {
+            History moved = without(explained, historyWith(movable, field.at(violated.nextSetBit(0))));
+            BitSet next = violatedKey(moved, movable);
+            if (next.intersects(violated) || next.isEmpty() || left == 1) {
+                return moved;
+            }
+            explained.or(violated);
+            violated = next;
+        }
+        return keyed;
+    }
+
+    /** Returns the operations that have the content of this field at which the history is violated, if it is. */
+    private BitSet violatedKey(History keyed, BitSet movable) {
+        BitSet cited = question.evidence().cited(question.check(keyed));
+        cited.andNot(movable);
+        return cited.isEmpty()
+                ? cited
+                : question.evidence()
+                        .where(op -> !movable.get(op) && field.at(op).equals(field.at(cited.nextSetBit(0))));
+    }
+
+    private History without(BitSet ops, History history) {
+        return new WordReading(question, field, ops, WordReading.Meaning.FAIL).applyTo(history);
+    }
+
+    /**
+     * Returns the history in which the moved operations have this content. The other operations that may concern any key, and
+     * the reads of their values, become indeterminate.
+     */
+    private History historyWith(BitSet moved, String content) {
         History history = question.history;
         BitSet unplaced = new BitSet();
         IntStream.range(0, history.size())
                 .filter(op -> isUnplaced(op) && history.outcome(op) != Outcome.FAIL)
                 .filter(op -> question.evidence().role(op) != Role.QUERY)
                 .forEach(op -> unplaced.set(history.argument(op)));
-        History keyed = history.withKeys(
-                op -> history.key(op) == History.NONE ? field.at(op) : List.of(history.key(op), field.at(op)));
+        History keyed = history.withKeys(op -> {
+            String part = moved.get(op) ? content : field.at(op);
+            return history.key(op) == History.NONE ? part : List.of(history.key(op), part);
+        });
         BitSet omitted = question.evidence()
                 .where(op -> isUnplaced(op)
                         || (question.evidence().role(op) == Role.QUERY && unplaced.get(history.result(op))));
