@@ -4,18 +4,15 @@ import dev.minos.kv.client.internal.call.ClientJson;
 import dev.minos.kv.client.internal.call.ConnectQueue;
 import dev.minos.kv.client.internal.call.ExpectedCluster;
 import dev.minos.kv.client.internal.sse.EventParser;
-import dev.minos.kv.client.internal.sse.LineSplitter;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Flow;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -32,9 +29,6 @@ public final class Watch implements AutoCloseable {
     static final String CLUSTER = ExpectedCluster.HEADER;
     static final String UNKNOWN = ExpectedCluster.UNKNOWN;
 
-    private static final int MOST_WAITING = 500;
-    /** The node sends something every five seconds. */
-    private static final Duration SILENCE = Duration.ofSeconds(15);
     /** The status shows silence sooner than a connection is given up, because a false alarm costs nothing there. */
     private static final Duration OVERDUE = Duration.ofSeconds(8);
 
@@ -52,7 +46,7 @@ public final class Watch implements AutoCloseable {
     private @Nullable String received;
     private @Nullable String taken;
     private @Nullable KvException failure;
-    private @Nullable Stream stream;
+    private @Nullable WatchStream stream;
     private String cluster;
     private boolean closed;
     /** Whether the reader last asked for a transaction, which is then fetched whole however large it is. */
@@ -175,10 +169,6 @@ public final class Watch implements AutoCloseable {
         }
     }
 
-    private boolean hasRoom(int limit) {
-        return waiting.size() < limit || (wantsWhole && !waiting.hasWhole());
-    }
-
     /**
      * Where to resume later: after the last change that was consumed. Null until a change or the confirmation of the
      * watch's start has arrived.
@@ -193,7 +183,7 @@ public final class Watch implements AutoCloseable {
     public WatchStatus status() {
         synchronized (lock) {
             Duration silence = Duration.ofNanos(System.nanoTime() - servedNanos);
-            boolean isServed = !closed && failure == null && stream != null && stream.lines > 0;
+            boolean isServed = !closed && failure == null && stream != null && stream.hasLines();
             return new WatchStatus(isServed && silence.compareTo(OVERDUE) < 0, silence, waiting.consumed());
         }
     }
@@ -240,7 +230,7 @@ public final class Watch implements AutoCloseable {
 
     /** The result is false if the node did not respond. */
     private CompletableFuture<Boolean> connect(URI origin) {
-        Stream next = new Stream(origin);
+        WatchStream next = new WatchStream(origin, lock, new Inbox());
         String cursor;
         synchronized (lock) {
             if (closed || failure != null) {
@@ -250,34 +240,38 @@ public final class Watch implements AutoCloseable {
             cursor = received;
         }
         CompletableFuture<HttpResponse<byte[]>> response =
-                client.http().sendAsync(client.watchRequest(origin, prefix, cursor), next::body);
+                client.http().sendAsync(client.watchRequest(origin, prefix, cursor), info -> body(next, info));
         response.whenComplete((ended, trouble) -> {
             next.responded.complete(false);
             ended(next, ended);
         });
         // Not by the time of the request, which from JDK 26 on is that of the whole answer, and this one has no end.
         Call.after(client.http(), client.settings().attempt()).execute(() -> {
-            if (next.isUnanswered()) {
+            boolean isUnanswered;
+            synchronized (lock) {
+                isUnanswered = next.isUnanswered();
+            }
+            if (isUnanswered) {
                 response.cancel(true);
             }
         });
         return next.responded;
     }
 
-    private void ended(Stream ending, @Nullable HttpResponse<byte[]> response) {
+    private void ended(WatchStream ending, @Nullable HttpResponse<byte[]> response) {
         URI after;
         synchronized (lock) {
             if (stream != ending || closed) {
                 return;
             }
             stream = null;
-            if (response != null && response.statusCode() != 200 && !ending.cancelled) {
+            if (response != null && response.statusCode() != 200 && !ending.isCancelled()) {
                 refused(Answer.of(response));
             }
-            if (ending.lines > 0) {
+            if (ending.hasLines()) {
                 pauseMillis = FIRST_PAUSE_MILLIS;
             }
-            after = response != null && response.statusCode() == 200 && ending.lines > 0
+            after = response != null && response.statusCode() == 200 && ending.hasLines()
                     ? ending.origin
                     : client.endpoints().after(ending.origin);
         }
@@ -301,7 +295,7 @@ public final class Watch implements AutoCloseable {
 
     /** A connection over which packets are dropped stays silent: it is given up, and made again elsewhere. */
     private void check() {
-        Stream silent;
+        WatchStream silent;
         synchronized (lock) {
             if (closed || failure != null) {
                 return;
@@ -309,130 +303,74 @@ public final class Watch implements AutoCloseable {
             silent = stream != null && stream.isSilent() ? stream : null;
         }
         if (silent != null) {
-            silent.abandon();
+            abandon(silent);
         }
         Call.after(client.http(), CHECK).execute(this::check);
     }
 
-    /** One connection; reads server-sent events, and asks for more only while there is room. */
-    private final class Stream implements Flow.Subscriber<List<ByteBuffer>> {
-        private final URI origin;
-        private final CompletableFuture<Boolean> responded = new CompletableFuture<>();
-        private Flow.@Nullable Subscription subscription;
-        private boolean cancelled;
-        private boolean full;
-        private long heardNanos = System.nanoTime();
-        private long lines;
-        private final LineSplitter splitter = new LineSplitter();
-        private final EventParser parser = new EventParser();
+    private HttpResponse.BodySubscriber<byte[]> body(WatchStream next, HttpResponse.ResponseInfo info) {
+        next.responded.complete(true);
+        client.expected().heard(next.origin, info.headers());
+        info.headers().firstValue(CLUSTER).ifPresent(theirs -> identify(next, theirs));
+        return info.statusCode() == 200
+                ? HttpResponse.BodySubscribers.fromSubscriber(next, unused -> new byte[0])
+                : HttpResponse.BodySubscribers.ofByteArray();
+    }
 
-        Stream(URI origin) {
-            this.origin = origin;
-        }
-
-        HttpResponse.BodySubscriber<byte[]> body(HttpResponse.ResponseInfo info) {
-            responded.complete(true);
-            client.expected().heard(origin, info.headers());
-            info.headers().firstValue(CLUSTER).ifPresent(this::identify);
-            return info.statusCode() == 200
-                    ? HttpResponse.BodySubscribers.fromSubscriber(this, unused -> new byte[0])
-                    : HttpResponse.BodySubscribers.ofByteArray();
-        }
-
-        /** A cursor means nothing in another cluster's log. A node that does not know its cluster yet is asked again. */
-        private void identify(String theirs) {
-            synchronized (lock) {
-                if (theirs.equals(UNKNOWN)) {
-                    Call.after(client.http(), Duration.ofSeconds(1)).execute(this::abandon);
-                }
-                if (cluster.equals(UNKNOWN) && isForeign(theirs)) {
-                    cancel();
-                    client.http().executor().execute(this::abandon);
-                } else if (cluster.equals(UNKNOWN)) {
-                    cluster = theirs;
-                } else if (!cluster.equals(theirs)) {
-                    cancel();
-                    if (!theirs.equals(UNKNOWN)) {
-                        fail(new WatchCompactedException("this watch began in cluster " + cluster + ", but " + origin
-                                + " belongs to a different cluster; list the keys, then watch from there"));
-                    }
+    /** A cursor means nothing in another cluster's log. A node that does not know its cluster yet is asked again. */
+    private void identify(WatchStream next, String theirs) {
+        synchronized (lock) {
+            if (theirs.equals(UNKNOWN)) {
+                Call.after(client.http(), Duration.ofSeconds(1)).execute(() -> abandon(next));
+            }
+            if (cluster.equals(UNKNOWN) && isForeign(next.origin, theirs)) {
+                next.cancel();
+                client.http().executor().execute(() -> abandon(next));
+            } else if (cluster.equals(UNKNOWN)) {
+                cluster = theirs;
+            } else if (!cluster.equals(theirs)) {
+                next.cancel();
+                if (!theirs.equals(UNKNOWN)) {
+                    fail(new WatchCompactedException("this watch began in cluster " + cluster + ", but " + next.origin
+                            + " belongs to a different cluster; list the keys, then watch from there"));
                 }
             }
         }
+    }
 
-        private boolean isForeign(String theirs) {
-            String ours = client.expected().current();
-            return client.expected().excludes(origin, ours) || !(ours.equals(UNKNOWN) || ours.equals(theirs));
+    private boolean isForeign(URI origin, String theirs) {
+        String ours = client.expected().current();
+        return client.expected().excludes(origin, ours) || !(ours.equals(UNKNOWN) || ours.equals(theirs));
+    }
+
+    private void abandon(WatchStream given) {
+        synchronized (lock) {
+            given.cancel();
         }
+        ended(given, null);
+    }
 
-        void abandon() {
-            synchronized (lock) {
-                cancel();
-            }
-            ended(this, null);
-        }
-
-        boolean isUnanswered() {
-            synchronized (lock) {
-                return subscription == null;
-            }
-        }
-
-        boolean isSilent() {
-            return !full && System.nanoTime() - heardNanos > SILENCE.toNanos();
-        }
-
-        void cancel() {
-            cancelled = true;
-            if (subscription != null) {
-                subscription.cancel();
-            }
-        }
-
-        void more() {
-            if (full && hasRoom(MOST_WAITING / 2) && subscription != null) {
-                full = false;
-                heardNanos = System.nanoTime();
-                subscription.request(1);
-            }
+    /** Takes the events of the current connection into the queue. */
+    private final class Inbox implements WatchStream.Receiver {
+        @Override
+        public boolean isCurrent(WatchStream sender) {
+            return stream == sender && !closed;
         }
 
         @Override
-        public void onSubscribe(Flow.Subscription begun) {
-            synchronized (lock) {
-                subscription = begun;
-                if (cancelled || stream != this) {
-                    begun.cancel();
-                } else {
-                    begun.request(1);
-                }
-            }
+        public boolean hasRoom(int limit) {
+            return waiting.size() < limit || (wantsWhole && !waiting.hasWhole());
         }
 
         @Override
-        public void onNext(List<ByteBuffer> buffers) {
-            synchronized (lock) {
-                if (stream != this || closed || subscription == null) {
-                    return;
-                }
-                heardNanos = System.nanoTime();
-                buffers.forEach(bytes -> splitter.accept(bytes, this::onLine));
-                if (lines > 0) {
-                    servedNanos = heardNanos;
-                }
-                if (hasRoom(MOST_WAITING)) {
-                    subscription.request(1);
-                } else {
-                    full = true;
-                }
-            }
+        public void served(long nanos) {
+            servedNanos = nanos;
         }
 
-        private void onLine(String line) {
-            lines++;
-            EventParser.Dispatch complete = parser.accept(line);
-            if (complete != null && failure == null) {
-                dispatch(complete.lastEventId(), complete.type(), complete.data());
+        @Override
+        public void receive(EventParser.Dispatch event) {
+            if (failure == null) {
+                dispatch(event.lastEventId(), event.type(), event.data());
             }
         }
 
@@ -464,13 +402,5 @@ public final class Watch implements AutoCloseable {
                 fail(new RequestRefusedException(200, "not_understood", "malformed event: " + data));
             }
         }
-
-        @Override
-        public void onError(Throwable trouble) {
-            // The future of the response fails, too, and goes on from there.
-        }
-
-        @Override
-        public void onComplete() {}
     }
 }

@@ -9,50 +9,48 @@ import java.util.function.Function;
  * Lists every rule that judges a run beside the checks of its modes. The verdict's sentence follows its order.
  */
 public final class RunRules {
-    static final List<Rule> ALL = List.of(
-            Rule.of(NodeRules::crashes),
-            Rule.of(FaultRules::tookEffect),
-            Rule.of(FaultRules::plan),
-            Rule.of(FaultRules::outsideFiles),
-            Rule.of(FaultRules::diskLimits),
-            Rule.of(FaultRules::testbed),
-            Rule.of(NodeRules::damaged),
-            Rule.of(FaultRules::purpose),
-            Rule.of(ServiceRules::recovery),
-            Rule.of(NodeRules::excuses),
-            Rule.of(NodeRules::erlangReports),
-            Rule.of(FaultRules::forcedStops),
-            Rule.of(ServiceRules::finalChecks),
-            Rule.of(WorkloadRules::writeModes),
-            Rule.of(WorkloadRules::unusedModes),
-            Rule.of(WorkloadRules::endedByAnother),
-            Rule.of(ServiceRules::summary),
-            Rule.of(ServiceRules::liveness),
-            Rule.of(WorkloadRules::own),
-            Rule.of(WorkloadRules::interruption),
-            Rule.of(TrafficRules::links),
-            new Rule(WorkloadRules::limits),
-            Rule.of(run -> TrafficRules.of(run).enough()),
-            Rule.of(TrafficRules::duringFaults),
-            Rule.of(ServiceRules::overload),
-            new Rule(ServiceRules::load),
-            Rule.of(WorkloadRules::stoppedAtViolation),
-            new Rule(ServiceRules::silentLinks),
-            new Rule(ServiceRules::promises));
+    /** Each is a pure function of the run, and of the notes of the earlier rules. */
+    private static final List<BiFunction<FinishedRun, Notes, Notes>> ALL = List.of(
+            alone(NodeRules::crashes),
+            alone(FaultRules::tookEffect),
+            alone(FaultRules::plan),
+            alone(FaultRules::outsideFiles),
+            alone(FaultRules::diskLimits),
+            alone(FaultRules::testbed),
+            alone(NodeRules::damaged),
+            alone(FaultRules::purpose),
+            alone(ServiceRules::recovery),
+            alone(NodeRules::excuses),
+            alone(NodeRules::erlangReports),
+            alone(FaultRules::forcedStops),
+            alone(ServiceRules::finalChecks),
+            alone(WorkloadRules::writeModes),
+            alone(WorkloadRules::unusedModes),
+            alone(WorkloadRules::endedByAnother),
+            alone(ServiceRules::summary),
+            alone(ServiceRules::liveness),
+            alone(WorkloadRules::own),
+            alone(WorkloadRules::interruption),
+            alone(TrafficRules::links),
+            WorkloadRules::limits,
+            alone(run -> TrafficRules.of(run).enough()),
+            alone(TrafficRules::duringFaults),
+            alone(ServiceRules::overload),
+            ServiceRules::load,
+            alone(WorkloadRules::stoppedAtViolation),
+            ServiceRules::silentLinks,
+            ServiceRules::promises);
 
     private RunRules() {}
 
-    /** @param notes a pure function of the run, and of the notes of the earlier rules */
-    record Rule(BiFunction<FinishedRun, Notes, Notes> notes) {
-        static Rule of(Function<FinishedRun, Notes> notes) {
-            return new Rule((run, earlier) -> notes.apply(run));
-        }
+    private static BiFunction<FinishedRun, Notes, Notes> alone(Function<FinishedRun, Notes> rule) {
+        return (run, earlier) -> rule.apply(run);
     }
 
     public static Notes judge(FinishedRun run) {
         Notes notes = Notes.NONE;
-        for (Rule rule : ALL) {
-            notes = notes.and(rule.notes().apply(run, notes));
+        for (BiFunction<FinishedRun, Notes, Notes> rule : ALL) {
+            notes = notes.and(rule.apply(run, notes));
         }
         return notes;
     }
