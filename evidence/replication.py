@@ -12,7 +12,7 @@ from pages import share, table
 from trials import Record, journal
 
 COLUMNS = ["search", "time in elections, log repair and catching up", "of that with five nodes",
-           "changes of the leader a minute", "faults a minute", "episodes without a verdict", "of those, from overload"]
+           "elections a minute", "faults a minute", "episodes without a verdict", "of those, from overload"]
 
 # A plan with one of these is about the recovery of single nodes or of the whole cluster.
 OTHER_FAULTS = re.compile(r"on file |disk-(error|full)|torn-write|admin |(kill|stop|restart|unsync-drop) (all|others)")

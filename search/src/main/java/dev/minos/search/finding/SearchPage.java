@@ -268,15 +268,8 @@ public record SearchPage(SearchRecord search, Path home) {
             rows.add(Markup.of("<tr><th scope=\"row\">{}</th>{}</tr>", Formats.visible(name, 40), cells));
         });
         List<String> columns = List.of(
-                "time",
-                "episodes",
-                "with a verdict",
-                "planned faults",
-                "faults",
-                "changes of the leader",
-                "first findings");
-        String hint =
-                "Faults count only if they took effect, and like changes of the leader only in episodes with a verdict.";
+                "time", "episodes", "with a verdict", "planned faults", "faults", "elections", "first findings");
+        String hint = "Faults count only if they took effect, and like elections only in episodes with a verdict.";
         return table("strategies", "Strategies", hint, "strategy", columns, rows);
     }
 

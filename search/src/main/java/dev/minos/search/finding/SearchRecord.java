@@ -302,7 +302,7 @@ public final class SearchRecord {
         parts.add(String.format(
                 Locale.ROOT, "%d of %s (%.1f a minute)", judgedFaults, count(plannedFaults, "planned fault"), rate));
         if (!replication.counts().isEmpty()) {
-            parts.add(count(leaderChanges, "change") + " of the leader");
+            parts.add(count(leaderChanges, "election"));
             parts.add(replication.reachedOfAll());
         }
         parts.add(coverage.metOfAll());
