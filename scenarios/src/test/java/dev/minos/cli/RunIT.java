@@ -262,6 +262,39 @@ final class RunIT {
                         instanceof Verdict.Linearizable);
     }
 
+    @Test
+    @TakesLong
+    void aKilledSuiteHasNotPassedAndNeitherHasItsLastRun() throws IOException, InterruptedException {
+        Path endless = Files.writeString(
+                directory.resolve("second.yaml"), HEALTHY.formatted("10m").replace("name: healthy", "name: second"));
+        Process run = runOf(HEALTHY, "1s", endless.toString(), "--nodes", "1");
+        Path suite = directory.resolve("runs/latest");
+        Path history = suite.resolve("second/history.jsonl");
+        await("the second scenario", () -> Files.exists(history) && Files.size(history) > 40_000);
+        run.destroyForcibly().waitFor();
+        assertGone();
+
+        assertEquals(
+                0,
+                new ObjectMapper()
+                        .readTree(suite.resolve("healthy/verdict.json").toFile())
+                        .path("exit")
+                        .asInt(-1));
+        assertEquals(
+                2,
+                new ObjectMapper()
+                        .readTree(suite.resolve("suite.json").toFile())
+                        .path("exit")
+                        .asInt(-1));
+        assertTrue(Files.readString(suite.resolve("junit.xml")).contains("<error"));
+        assertFalse(Files.exists(suite.resolve("second/verdict.json")));
+        for (Path killed : List.of(suite, suite.resolve("second"))) {
+            try (CommandProcess check = CommandProcess.start(directory, "check", killed.toString())) {
+                assertEquals(2, check.exitCode(), check::output);
+            }
+        }
+    }
+
     private Process run(String time, String... options) throws IOException {
         return runOf(SHORT, time, options);
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.fault.internal.support.Tools;
+import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,6 +14,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -147,6 +149,27 @@ final class SearchIT {
                     .toList();
             assertEquals(IntStream.rangeClosed(1, numbers.size()).boxed().toList(), numbers);
         }
+    }
+
+    @Test
+    @TakesLong
+    void aKilledSearchDoesNotShowThePassOfTheOneBefore() throws IOException, InterruptedException {
+        Path out = directory.resolve("runs");
+        String passing = search + "--nodes 1 --faults pause --out " + out;
+        minos(0, passing + " --time 15s", "Nothing was found");
+        Path home = out.resolve("search-map.py");
+        try (CommandProcess again = CommandProcess.start(directory, (passing + " --time 10m").split(" "))) {
+            Await.until("an episode of the second search", Duration.ofMinutes(1), () -> {
+                try (Stream<Path> journals = Files.list(home.resolve("journals"))) {
+                    List<Path> all = journals.sorted().toList();
+                    return all.size() == 2 && Files.readString(all.get(1)).contains("{\"episode\":");
+                }
+            });
+            again.process().destroyForcibly().waitFor();
+        }
+        assertTrue(Files.readString(home.resolve("junit.xml")).contains("The search is unfinished"));
+        assertTrue(Files.readString(home.resolve("report.html")).contains("The search is unfinished"));
+        minos(2, "report --exit-code " + out, "The search is unfinished");
     }
 
     @Test

@@ -265,6 +265,8 @@ public final class SearchCommand implements Callable<Integer> {
             try (Interruption interruption = Interruption.of(search::interrupt);
                     directory) {
                 try {
+                    // Otherwise a search that is killed would leave the outcome of the one before it.
+                    directory.writePage();
                     search.run();
                     directory.end();
                 } catch (IOException | RuntimeException e) {
