@@ -182,7 +182,6 @@ tune_node() {
   require_java_17
   if ((${version%%.*} >= 25)); then uses+=(java-25); fi
   if ((${#serial[@]} > 0)); then uses+=(collector); fi
-  if (($(nproc 2>/dev/null || echo 4) < 4)); then uses+=(quick-compiler); fi
   if grep -qsvF '[never]' /sys/kernel/mm/transparent_hugepage/enabled; then uses+=(huge-pages); fi
   while read -ra words; do
     if [[ " ${uses[*]} " == *" ${words[0]:-} "* ]]; then options+=("${words[@]:1}"); fi

@@ -23,8 +23,6 @@ public final class NodeJvm {
      */
     private static final boolean HAS_AOT_CACHE = Runtime.version().feature() >= 25;
 
-    private static final int CORES_FOR_OPTIMISING = 4;
-
     private NodeJvm() {}
 
     /**
@@ -33,24 +31,17 @@ public final class NodeJvm {
      * @param archive the class archive; left out if the file does not exist
      */
     public static List<String> flags(Path archive) {
-        return using(archive, listed("short-lived", "quick-compiler"));
+        return using(archive, listed("short-lived"));
     }
 
-    /**
-     * Returns the flags for a node under sustained load: more heap, and the optimising compiler if it has a core to
-     * itself.
-     */
+    /** Returns the flags for a node under sustained load, which gets more heap and the optimizing compiler. */
     public static List<String> servingFlags(Path archive) {
-        return servingFlags(archive, Runtime.getRuntime().availableProcessors());
-    }
-
-    static List<String> servingFlags(Path archive, int cores) {
-        return using(archive, cores < CORES_FOR_OPTIMISING ? listed("serving", "quick-compiler") : listed("serving"));
+        return using(archive, listed("serving"));
     }
 
     /** Returns the flags for {@code NodeMain --train DIR}, which writes the archive when it ends. */
     public static List<String> trainingFlags(Path archive) {
-        List<String> flags = listed("short-lived", "quick-compiler");
+        List<String> flags = listed("short-lived");
         flags.add((HAS_AOT_CACHE ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=") + archive);
         return flags;
     }
@@ -62,7 +53,7 @@ public final class NodeJvm {
         return flags;
     }
 
-    private static List<String> listed(String... uses) {
+    private static List<String> listed(String use) {
         List<String> flags = new ArrayList<>();
         try (InputStream in = Objects.requireNonNull(NodeJvm.class.getResourceAsStream("jvm-flags"))) {
             for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8)
@@ -74,7 +65,7 @@ public final class NodeJvm {
                     case "collector" -> !inheritsCollector();
                     case "huge-pages" -> hasHugePages();
                     case "java-25" -> HAS_AOT_CACHE;
-                    default -> List.of(uses).contains(words.get(0));
+                    default -> use.equals(words.get(0));
                 };
                 if (applies) {
                     flags.addAll(words.subList(1, words.size()));

@@ -1,11 +1,11 @@
 package dev.minos.kv;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class NodeJvmTest {
@@ -14,16 +14,13 @@ final class NodeJvmTest {
     /** Otherwise the benchmark would measure other nodes than {@code minos node} starts. */
     @Test
     void theLauncherChoosesTheSameFlags() throws IOException {
-        for (int cores : List.of(3, 4)) {
-            String script = "source ../packaging/launcher.sh; nproc() { echo " + cores + "; };"
-                    + " home=.. java=$0/bin/java serial=(default); tune_node; echo \"${options[@]}\"";
-            Process launcher = new ProcessBuilder("bash", "-c", script, System.getProperty("java.home")).start();
-            try (BufferedReader output = launcher.inputReader()) {
-                String flags = output.readLine();
-
-                assertEquals(String.join(" ", NodeJvm.servingFlags(NO_ARCHIVE, cores)), flags);
-                assertEquals(cores < 4, flags.contains("-XX:Tier"), flags);
-            }
+        String script = "source ../packaging/launcher.sh; nproc() { echo 1; };"
+                + " home=.. java=$0/bin/java serial=(default); tune_node; echo \"${options[@]}\"";
+        Process launcher = new ProcessBuilder("bash", "-c", script, System.getProperty("java.home")).start();
+        try (BufferedReader output = launcher.inputReader()) {
+            String flags = output.readLine();
+            assertEquals(String.join(" ", NodeJvm.servingFlags(NO_ARCHIVE)), flags);
+            assertFalse(flags.contains("-XX:Tier"), "a node keeps the optimizing compiler on one core: " + flags);
         }
     }
 }

@@ -70,7 +70,7 @@ final class RegistryLoads {
     }
 
     private void measure(Request request, boolean counts) throws IOException, InterruptedException {
-        Load load = new Load(cluster, Duration.ofMillis(counts ? 250 : 1500), Duration.ofSeconds(1));
+        Load load = new Load(cluster, Duration.ofMillis(counts ? 250 : warmUpMillis()), Duration.ofSeconds(1));
         for (RegistryApi api : apis) {
             double rate = load.run(api.name(), Operation.WRITE, CLIENTS, node -> api.open(request, node))
                     .perSecond();
@@ -83,6 +83,10 @@ final class RegistryLoads {
                     request + "/s, gRPC",
                     load.run("gRPC", Operation.LINEARIZABLE_READ, CLIENTS).perSecond());
         }
+    }
+
+    private long warmUpMillis() {
+        return cluster.isCompiledWhileItRuns() ? 5000 : 250;
     }
 
     private void print(RegistryLoads peer) {
