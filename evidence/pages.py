@@ -32,7 +32,7 @@ def group(title: str, trials: list[Trial]) -> list[str]:
     missed = Counter(trial["subject"] for trial in trials if detection(trial) is None)
     return [
         title,
-        share(len(times), len(trials)) if trials else "not measured",
+        share(len(times), len(trials)),
         f"{statistics.median(times):.0f} s" if times else "",
         ", ".join(f"`{name}`" + (f" ({count})" if count > 1 else "") for name, count in sorted(missed.items())),
     ]
@@ -61,24 +61,24 @@ def search(trials: list[Trial]) -> str:
         return [trial for trial in trials
                 if trial["part"] == part and set(tags) <= set(trial["tags"]) and trial["subject"] not in TUNED]
 
-    aside = having("BENCHMARK", "set-aside")
-    return "\n".join([
-        table(
-            ["bugs", "searches that found them", "median time", "missed"],
-            group("set aside, of all three stores", aside),
-            group("of these, in the handling of the disk", having("BENCHMARK", "set-aside", "disk")),
-            group("set aside, of the transaction store", having("BENCHMARK", "set-aside", "txn")),
-            group("the others of the transaction store", having("BENCHMARK", "tuned", "txn")),
-            group("the others of the Raft store", having("BENCHMARK", "tuned", "raft")),
-            *(group(f"`{name}` (tuned)", [trial for trial in trials if trial["subject"] == name]) for name in TUNED),
-            group("in Minos' nodes", having("PLANTED")),
-        ),
-        table(
+    groups = {
+        "set aside, of all three stores": having("BENCHMARK", "set-aside"),
+        "of these, in the handling of the disk": having("BENCHMARK", "set-aside", "disk"),
+        "set aside, of the transaction store": having("BENCHMARK", "set-aside", "txn"),
+        "the others of the transaction store": having("BENCHMARK", "tuned", "txn"),
+        "the others of the Raft store": having("BENCHMARK", "tuned", "raft"),
+        **{f"`{name}` (tuned)": [trial for trial in trials if trial["subject"] == name] for name in TUNED},
+        "in Minos' nodes": having("PLANTED"),
+    }
+    parts = [table(["bugs", "searches that found them", "median time", "missed"],
+                   *(group(title, members) for title, members in groups.items() if members))]
+    if having("ALARMS"):
+        parts.append(table(
             ["store without a planted bug", "time", "episodes without a verdict", "crash points struck", "findings"],
             *map(correct, having("ALARMS")),
-        ),
-        f"These {len(trials)} searches took {sum(trial['seconds'] for trial in trials) / 60:.0f} minutes.\n",
-    ])
+        ))
+    minutes = sum(trial["seconds"] for trial in trials) / 60
+    return "\n".join([*parts, f"These {len(trials)} searches took {minutes:.0f} minutes.\n"])
 
 
 def writes(rows: list[dict[str, str]]) -> str:
@@ -86,15 +86,17 @@ def writes(rows: list[dict[str, str]]) -> str:
     for row in rows:
         store = row["store"].replace("./minos", "Minos")
         rates.setdefault(store, {}).setdefault(row["clients"], []).append(int(row["writes-per-second"]))
-    peer = next(cells for store, cells in rates.items() if store.startswith("etcd") and store.endswith("HTTP"))
+    peers = [cells for store, cells in rates.items() if store.startswith("etcd")]
+    best = {clients: max(statistics.median(cells[clients]) for cells in peers) for clients in peers[0]}
 
-    def cell(values: list[int], theirs: list[int]) -> str:
-        ratio = "" if values is theirs else f", **{statistics.median(values) / statistics.median(theirs):.2f}**"
+    def cell(store: str, clients: str) -> str:
+        values = rates[store][clients]
+        ratio = "" if store.startswith("etcd") else f", **{statistics.median(values) / best[clients]:.2f}**"
         return f"{statistics.median(values):,.0f} ({min(values):,} to {max(values):,}){ratio}"
 
     return table(
-        ["store and API", *(f"{clients} client{'' if clients == '1' else 's'}" for clients in peer)],
-        *([store, *(cell(cells[clients], peer[clients]) for clients in peer)] for store, cells in rates.items()),
+        ["store and API", *(f"{clients} client{'' if clients == '1' else 's'}" for clients in best)],
+        *([store, *(cell(store, clients) for clients in best)] for store in rates),
     )
 
 

@@ -24,11 +24,12 @@ class PagesTest(unittest.TestCase):
         ])
         self.assertIn("| set aside, of all three stores | 1 of 4 (25 %) | 30 s | `a`, `b` (2) |", page)
         self.assertIn("| of these, in the handling of the disk | 1 of 2 (50 %) | 30 s | `a` |", page)
-        self.assertIn("| in Minos' nodes | not measured |", page)
+        self.assertNotIn("in Minos' nodes", page)
+        self.assertNotIn("without a planted bug", page)
 
     def test_the_transaction_store_has_rows_of_its_own(self) -> None:
         raft = trial("a", [30], "raft", "set-aside")
-        self.assertIn("of the transaction store | not measured |", pages.search([raft]))
+        self.assertNotIn("of the transaction store", pages.search([raft]))
         page = pages.search([raft, trial("b", [], "txn", "set-aside"), trial("c", [9], "txn", "tuned")])
         self.assertIn("| set aside, of all three stores | 1 of 2 (50 %) | 30 s | `b` |", page)
         self.assertIn("| set aside, of the transaction store | 0 of 1 (0 %) |", page)
@@ -57,8 +58,8 @@ class PagesTest(unittest.TestCase):
             Path(data, "build.json").write_text('{"commit": "abc", "machine": "2 cores"}')
             self.assertEqual(2, str(pages.texts(Path(data))).count("The measurement is incomplete"))
 
-    def test_throughput_is_the_ratio_of_the_medians_to_etcd(self) -> None:
-        rates = {"./minos, /key/": (100, 300, 900), "etcd 3.4, HTTP": (200, 200, 1000)}
+    def test_throughput_is_the_ratio_of_the_medians_to_the_faster_interface_of_etcd(self) -> None:
+        rates = {"./minos, /key/": (100, 300, 900), "etcd 3.4, gRPC": (150,), "etcd 3.4, HTTP": (200, 200, 1000)}
         rows = [{"store": key, "clients": "1", "writes-per-second": str(rate)} for key in rates for rate in rates[key]]
         self.assertIn("| Minos, /key/ | 300 (100 to 900), **1.50** |", pages.writes(rows))
         self.assertIn("| etcd 3.4, HTTP | 200 (200 to 1,000) |", pages.writes(rows))

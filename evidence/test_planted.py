@@ -63,7 +63,7 @@ class PlantedTest(unittest.TestCase):
 
     def test_the_stored_trials_pass(self) -> None:
         stored = trials.read(trials.DATA / "search.jsonl")
-        self.assertLessEqual({"etcd", "minos"}, {each["subject"] for each in stored})
+        self.assertEqual(16, sum("set-aside" in each["tags"] for each in stored))
         self.assertEqual(0, exit_code(stored))
 
     def test_the_figure_counts_the_bugs_that_were_found_in_time(self) -> None:
