@@ -137,8 +137,7 @@ class CheckReadingsTest {
     void anIndeterminateUpdateWithoutAKeyMayConcernAnyOne(String dequeues, String pattern) throws IOException {
         String enqueues = "[0 enqueue 1 1//,'q':'a'][0 enqueue 2 2//,'q':'b'][0 enqueue 3 3//,'q':'a']"
                 + "[0 enqueue 4 4//,'q':'b']";
-        String lost = "{'process':1,'type':'invoke','f':'dequeue'};{'process':1,'type':'info','f':'dequeue'};";
-        assertFinds(pattern, enqueues + lost + dequeues, "--model queue");
+        assertFinds(pattern, enqueues + indeterminate(1, "dequeue", "null") + dequeues, "--model queue");
     }
 
     @ParameterizedTest
@@ -153,5 +152,55 @@ class CheckReadingsTest {
                     "[1 write %1$d %1$d//,'found':%2$b][2 read null %1$d//,'found':true]".formatted(value, value > 1));
         }
         assertFinds(pattern, text + "[2 read null 100//,'found':false]".repeat(20) + end, null);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            delete | null | [0 read null 2//,'b':'x'][0 write 3 3//,'b':'x'][0 read null 3//,'b':'y'] | ^2.*"b" the key
+            write  | 9    | [0 read null 2//,'b':'x'][0 write 3 3//,'b':'x'][0 read null 3//,'b':'y'] | ^2.*"b" the key
+            delete | null | [0 write 3 3//,'b':'x'][0 read null 3//,'b':'x'][0 read null 3//,'b':'x'] | ^0
+            """)
+    void oneTimeoutDoesNotHideAKeyOfCompletions(String f, String value, String end, String pattern) throws IOException {
+        String start =
+                "[0 write 1 1//,'b':'x'][0 read null 1//,'b':'x'][0 write 2 2//,'b':'y'][0 read null 2//,'b':'y']";
+        assertFinds(pattern, start + end + indeterminate(1, f, value), null);
+    }
+
+    @Test
+    void aFieldThatFollowsTheProcessIsNoKeyAlthoughATimeoutLacksIt() throws IOException {
+        String rounds =
+                "[0 write 1 1//,'s':'x'][1 read null 1//,'s':'y'][1 write 2 2//,'s':'y'][0 read null 2//,'s':'x']"
+                        + "[2 write 3 3//,'s':'x'][1 read null 3//,'s':'y']";
+        assertFinds("^0", rounds.repeat(3) + indeterminate(0, "write", "9"), null);
+    }
+
+    @Test
+    void aFlagMaySayThatAKeyWasAbsentAlsoAtAWrite() throws IOException {
+        assertFinds(
+                "^2.*absent=found:false .linearizable",
+                "[0 write 1 1//,'found':false][0 read null 1//,'found':true][0 write 2 2//,'found':true]"
+                        + "[0 delete null null//,'found':true][0 read null 0//,'found':false]",
+                null);
+    }
+
+    @Test
+    void aKeyOfCompletionsIsTriedTogetherWithAFlag() throws IOException {
+        String writes = "[0 write 1 1//,'b':'x','found':true][0 write 2 2//,'b':'y','found':true]"
+                + "[0 read null 1//,'b':'x','found':true][0 read null 2//,'b':'y','found':true]";
+        String reads = "[0 read null 0//,'b':'y','found':false][0 read null 1//,'b':'x','found':true]";
+        assertFinds("^2.*\"b\" the key", writes + indeterminate(1, "delete", "null") + reads, null);
+    }
+
+    @Test
+    void noAnswerPromisesAPassThatDependsOnAMissingKey() throws IOException {
+        String writes =
+                "[0 write 1 1//,'b':'x'][0 write 2 2//,'b':'y'][0 read null 1//,'b':'x'][0 read null 2//,'b':'y']";
+        String reads = "[0 read null null//,'b':'x'][0 read null null//,'b':'y']";
+        assertFinds("^2.*of every operation .still open", writes + indeterminate(1, "delete", "null") + reads, null);
+    }
+
+    private static String indeterminate(int process, String f, String value) {
+        return "{'process':%1$d,'type':'invoke','f':'%2$s','value':%3$s};{'process':%1$d,'type':'info','f':'%2$s'};"
+                .formatted(process, f, value);
     }
 }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -83,16 +84,15 @@ final class Acquittals {
 
     static @Nullable Doubt find(Question question) {
         Acquittals search = new Acquittals(question);
-        Lead lead = search.search(question.history, question.result);
+        Lead lead = search.search(question::check, question.result);
         if (lead != null) {
             return search.ask(lead);
         }
         for (KeyReadings key : question.ignores(FIELDS) ? List.<KeyReadings>of() : KeyReadings.of(question)) {
-            History keyed = key.history();
-            CheckResult result = question.check(keyed);
+            CheckResult result = key.check(question.history);
             if (!Question.isRefuted(result)) {
                 return key.ask(question.result, result.validity());
-            } else if (result.validity() == Validity.INVALID && search.search(keyed, result) != null) {
+            } else if (result.validity() == Validity.INVALID && search.search(key::check, result) != null) {
                 return key.ask(question.result, Validity.UNKNOWN);
             }
         }
@@ -121,7 +121,8 @@ final class Acquittals {
             boolean acknowledges = isUsual || acknowledgements.isOfWrites(word);
             boolean hasWrites = evidence.has(ops, Role.WRITE);
             boolean hasQueries = evidence.has(ops, Role.QUERY);
-            if (!hasWrites || acknowledges) {
+            // A write may report whether it found its key, too.
+            if (!hasWrites || acknowledges || (hasQueries && field.isUnused() && word.equals("false"))) {
                 supposeResponse(field, ops, isUsual, hasWrites);
             }
             boolean isAssumed = ops.stream().allMatch(op -> history.ground(op) == Ground.ASSUMED);
@@ -178,25 +179,26 @@ final class Acquittals {
     }
 
     /** Returns the readings that put the violation in doubt, or null if it remains under all readings. */
-    private @Nullable Lead search(History read, CheckResult violation) {
+    private @Nullable Lead search(Function<History, CheckResult> check, CheckResult violation) {
         tried.clear();
-        Lead lead = explain(read, violation, List.of());
+        Lead lead = explain(check, history, violation, List.of());
         if (lead == null && hasMergedWords && !readings.isEmpty()) {
             lead = new Lead(readings, false);
         }
         if (lead == null || lead.passes) {
             return lead;
         }
-        History weakest = read.rewritten(
+        History weakest = history.rewritten(
                 columns -> readings.forEach(one -> one.as(Meaning.INFO).apply(columns)));
-        return question.check(weakest).validity() == Validity.INVALID ? null : lead;
+        return check.apply(weakest).validity() == Validity.INVALID ? null : lead;
     }
 
     /**
      * Extends the readings that were {@code made} until the history passes or a limit is reached. Returns null if
      * neither happens.
      */
-    private @Nullable Lead explain(History read, CheckResult result, List<WordReading> made) {
+    private @Nullable Lead explain(
+            Function<History, CheckResult> check, History read, CheckResult result, List<WordReading> made) {
         if (result.validity() != Validity.INVALID || readings.isEmpty()) {
             return Question.isRefuted(result) ? null : new Lead(made, result.validity() == Validity.VALID);
         }
@@ -219,7 +221,7 @@ final class Acquittals {
                     return new Lead(more, false);
                 }
                 History other = next.applyTo(read);
-                Lead found = explain(other, question.check(other), more);
+                Lead found = explain(check, other, check.apply(other), more);
                 if (found != null) {
                     return found;
                 }

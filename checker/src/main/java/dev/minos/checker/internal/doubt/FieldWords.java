@@ -116,6 +116,11 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
         return usual;
     }
 
+    /** Returns whether the field is empty because the operation got no response, or may have got none. */
+    boolean isMissing(History history, int op) {
+        return at(op).isEmpty() && !(isUnused && history.outcome(op) == Outcome.OK);
+    }
+
     /** Returns whether each process keeps to one content, or each content to one process. */
     boolean followsProcess(History history) {
         Map<Integer, String> contents = new HashMap<>();
@@ -123,6 +128,9 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
         boolean isByProcess = true;
         boolean isByContent = true;
         for (int op = 0; op < history.size() && (isByProcess || isByContent); op++) {
+            if (isMissing(history, op)) {
+                continue;
+            }
             String content = at(op);
             int process = history.process(op);
             isByProcess &= content.equals(contents.computeIfAbsent(process, first -> content));
@@ -136,15 +144,18 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
     Changes changes(History history) {
         Map<String, Integer> counts = new HashMap<>();
         int changes = 0;
-        String previous = at(0);
+        String previous = null;
         for (int op = 0; op < history.size(); op++) {
-            String content = at(op);
-            counts.merge(content, 1, Integer::sum);
-            changes += content.equals(previous) ? 0 : 1;
-            previous = content;
+            if (!isMissing(history, op)) {
+                String content = at(op);
+                counts.merge(content, 1, Integer::sum);
+                changes += previous == null || content.equals(previous) ? 0 : 1;
+                previous = content;
+            }
         }
+        double all = counts.values().stream().mapToInt(count -> count).sum();
         double byChance = counts.values().stream()
-                .mapToDouble(count -> count * (1 - (double) count / history.size()))
+                .mapToDouble(count -> count * (1 - count / all))
                 .sum();
         return new Changes(changes >= counts.size(), 3 * changes < byChance);
     }

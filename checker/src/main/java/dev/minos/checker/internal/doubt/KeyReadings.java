@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 record KeyReadings(Question question, FieldWords field, String yes, String no) {
     static @Nullable Doubt ofPass(Question question) {
         for (KeyReadings key : of(question)) {
-            CheckResult trial = question.check(key.history());
+            CheckResult trial = key.check(question.history);
             if (trial.validity() != Validity.VALID) {
                 return key.ask(trial, trial.validity());
             }
@@ -104,6 +104,9 @@ record KeyReadings(Question question, FieldWords field, String yes, String no) {
         Set<String> ofQueries = new HashSet<>();
         Set<String> withData = new HashSet<>();
         for (int op = 0; op < history.size(); op++) {
+            if (field.isMissing(history, op)) {
+                continue;
+            }
             String content = field.at(op);
             // An empty field may stand for a default, but a sparse field would refute nearly every pass.
             if (content.matches("true|false") || (content.isEmpty() && !question.isViolated())) {
@@ -131,39 +134,36 @@ record KeyReadings(Question question, FieldWords field, String yes, String no) {
      * that is a key like any other.
      */
     private boolean isUnplaced(int op) {
-        return field.at(op).isEmpty() && !(field.isUnused() && question.history.outcome(op) == Outcome.OK);
+        return field.isMissing(question.history, op);
     }
 
     /**
-     * Returns the history with this key, in which an update without a key or a value, such as an indeterminate delete, does
-     * the most good. Such updates are tried at each violated key in turn, and a key that they explain is left out.
+     * Checks a reading of the question's history with this key. An update without a key or a value, such as an indeterminate
+     * delete, is tried at each violated key in turn, and a key that it explains is left out.
      */
-    History history() {
-        History history = question.history;
+    CheckResult check(History read) {
         BitSet movable = question.evidence()
                 .where(op -> isUnplaced(op)
-                        && history.outcome(op) == Outcome.INFO
-                        && !history.f(op).equals(Operation.READ)
-                        && history.argument(op) == Values.NULL);
-        History keyed = historyWith(movable, "");
+                        && read.outcome(op) == Outcome.INFO
+                        && !read.f(op).equals(Operation.READ)
+                        && read.argument(op) == Values.NULL);
+        CheckResult result = question.check(keyed(read, movable, ""));
         BitSet explained = new BitSet();
-        BitSet violated = movable.isEmpty() ? movable : violatedKey(keyed, movable);
         // Each of these updates explains one key at most.
-        for (int left = movable.cardinality(); left > 0 && !violated.isEmpty(); left--) {
-            History moved = without(explained, historyWith(movable, field.at(violated.nextSetBit(0))));
-            BitSet next = violatedKey(moved, movable);
-            if (next.intersects(violated) || next.isEmpty() || left == 1) {
-                return moved;
+        for (int left = movable.cardinality(); left > 0; left--) {
+            BitSet violated = violatedKey(result, movable);
+            if (violated.isEmpty() || violated.intersects(explained)) {
+                break;
             }
+            result = question.check(without(explained, keyed(read, movable, field.at(violated.nextSetBit(0)))));
             explained.or(violated);
-            violated = next;
         }
-        return keyed;
+        return result;
     }
 
-    /** Returns the operations that have the content of this field at which the history is violated, if it is. */
-    private BitSet violatedKey(History keyed, BitSet movable) {
-        BitSet cited = question.evidence().cited(question.check(keyed));
+    /** Returns the operations that have the content of this field at which a check has failed, if it has. */
+    private BitSet violatedKey(CheckResult result, BitSet movable) {
+        BitSet cited = question.evidence().cited(result);
         cited.andNot(movable);
         return cited.isEmpty()
                 ? cited
@@ -179,8 +179,7 @@ record KeyReadings(Question question, FieldWords field, String yes, String no) {
      * Returns the history in which the moved operations have this content. The other operations that may concern any key, and
      * the reads of their values, become indeterminate.
      */
-    private History historyWith(BitSet moved, String content) {
-        History history = question.history;
+    private History keyed(History history, BitSet moved, String content) {
         BitSet unplaced = new BitSet();
         IntStream.range(0, history.size())
                 .filter(op -> isUnplaced(op) && history.outcome(op) != Outcome.FAIL)
@@ -206,6 +205,11 @@ record KeyReadings(Question question, FieldWords field, String yes, String no) {
                 : field.name().equals("key") ? "the key, although some operations lack it" : "the key";
         String text = "is \"" + Phrases.shortened(field.name()) + "\" " + role + "?";
         String evidence = question.evidence().cite(violation, op -> " (" + Phrases.shortened(field.at(op)) + ")");
-        return question.ask(Doubt.Kind.FIELDS, text, evidence, new Doubt.Answer(yes, then), no);
+        // A pass may rest on more keys for an operation than the one that it had.
+        boolean isOpen = then == Validity.VALID
+                && IntStream.range(0, question.history.size())
+                        .anyMatch(op -> isUnplaced(op) && question.history.outcome(op) == Outcome.INFO);
+        return question.ask(
+                Doubt.Kind.FIELDS, text, evidence, new Doubt.Answer(yes, isOpen ? Validity.UNKNOWN : then), no);
     }
 }
