@@ -166,7 +166,7 @@ final class OutageIT {
             }
             assertEquals(200, cluster.send("n1", "POST", "/snapshot", "").statusCode());
             FileStore space = Files.getFileStore(disk);
-            long usedBytes = space.getTotalSpace() - space.getUsableSpace();
+            long usedBytes = settledUse(cluster, space);
             assertTrue(run("mount", "-o", "remount,size=" + (usedBytes + (8 << 20)), disk.toString()));
 
             cluster.acknowledged("DELETE", "/key?prefix=old/", "");
@@ -175,6 +175,20 @@ final class OutageIT {
         } finally {
             run("umount", "--lazy", disk.toString());
         }
+    }
+
+    /** A compaction that the writes have started may still need room, or free some. */
+    private static long settledUse(TestCluster cluster, FileStore space) {
+        long[] bytesAndNanos = {-1, 0};
+        cluster.await("the use of the disk to settle", () -> {
+            long used = space.getTotalSpace() - space.getUsableSpace();
+            if (used != bytesAndNanos[0]) {
+                bytesAndNanos[0] = used;
+                bytesAndNanos[1] = System.nanoTime();
+            }
+            return System.nanoTime() - bytesAndNanos[1] > TimeUnit.SECONDS.toNanos(2);
+        });
+        return bytesAndNanos[0];
     }
 
     private static boolean run(String... command) throws InterruptedException {
