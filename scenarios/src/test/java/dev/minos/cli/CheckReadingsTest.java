@@ -191,12 +191,21 @@ class CheckReadingsTest {
         assertFinds("^2.*\"b\" the key", writes + indeterminate(1, "delete", "null") + reads, null);
     }
 
-    @Test
-    void noAnswerPromisesAPassThatDependsOnAMissingKey() throws IOException {
-        String writes =
-                "[0 write 1 1//,'b':'x'][0 write 2 2//,'b':'y'][0 read null 1//,'b':'x'][0 read null 2//,'b':'y']";
-        String reads = "[0 read null null//,'b':'x'][0 read null null//,'b':'y']";
-        assertFinds("^2.*of every operation .still open", writes + indeterminate(1, "delete", "null") + reads, null);
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            [0 read null 1//,'b':'x'] | 1 | ^1
+            [0 read null 1//,'b':'x'] | 2 | ^2.*of every operation .still open
+            [0 write 3 3//,'b':'x']   | 1 | ^2.*of every operation .violated
+            [0 write 3 3//,'b':'x']   | 2 | ^0
+            """)
+    void aDeleteWithoutAKeyRemovesOnlyOne(String last, int deletes, String pattern) throws IOException {
+        StringBuilder text = new StringBuilder(
+                "[0 write 1 1//,'b':'x'][0 read null 1//,'b':'x'][0 write 2 2//,'b':'y'][0 read null 2//,'b':'y']"
+                        + last);
+        for (int process = 1; process <= deletes; process++) {
+            text.append(indeterminate(process, "delete", "null"));
+        }
+        assertFinds(pattern, text + "[0 read null null//,'b':'y'][0 read null null//,'b':'x']", null);
     }
 
     private static String indeterminate(int process, String f, String value) {

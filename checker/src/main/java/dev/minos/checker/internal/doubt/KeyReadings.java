@@ -182,7 +182,7 @@ record KeyReadings(Question question, FieldWords field, String yes, String no) {
     private History keyed(History history, BitSet moved, String content) {
         BitSet unplaced = new BitSet();
         IntStream.range(0, history.size())
-                .filter(op -> isUnplaced(op) && history.outcome(op) != Outcome.FAIL)
+                .filter(op -> isUnplaced(op) && !moved.get(op) && history.outcome(op) != Outcome.FAIL)
                 .filter(op -> question.evidence().role(op) != Role.QUERY)
                 .forEach(op -> unplaced.set(history.argument(op)));
         History keyed = history.withKeys(op -> {
