@@ -212,4 +212,13 @@ class CheckReadingsTest {
         return "{'process':%1$d,'type':'invoke','f':'%2$s','value':%3$s};{'process':%1$d,'type':'info','f':'%2$s'};"
                 .formatted(process, f, value);
     }
+
+    @Test
+    void aWordThatACasSharesWithDeletesMayMeanAnAbsentKey() throws IOException {
+        String rows = "f,key,value,expected,outcome,r,start,end;put,k,9,,info,,1,2;put,k,1,,ok,A,3,4;get,k,1,,ok,A,5,6;"
+                + "del,k,,,ok,A,7,8;del,k,,,ok,B,9,10;put,k,2,,ok,A,11,12;get,k,2,,ok,A,13,14;cas,k,3,2,ok,%s,15,16;"
+                + "put,k,4,,ok,A,17,18;get,k,4,,ok,A,19,20";
+        assertFinds("^2.*absent=r:B .violated", rows.formatted("B"), null);
+        assertFinds("^0", rows.formatted("A"), null);
+    }
 }

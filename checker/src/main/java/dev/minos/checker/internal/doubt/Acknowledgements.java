@@ -193,6 +193,12 @@ final class Acknowledgements {
                 continue;
             }
             Doubt doubt = reading.ofPass(kind, Meaning.OK);
+            if (doubt == null && isOfCas && isOfDeletes(word.getKey())) {
+                // An indeterminate write may explain a mismatch, but not an absent key.
+                BitSet all = evidence.where(
+                        op -> history.outcome(op) == Outcome.OK && field.at(op).equals(word.getKey()));
+                doubt = new WordReading(question, field, all, Meaning.ABSENT).ofPass(kind, Meaning.OK);
+            }
             if (doubt == null && !isOfCas && words.size() == 2) {
                 return null;
             } else if (doubt != null && word.getValue().cardinality() <= fewest) {
@@ -201,6 +207,12 @@ final class Acknowledgements {
             }
         }
         return rarest;
+    }
+
+    /** A flag that is false, or empty, may mean something else for each function. */
+    private boolean isOfDeletes(String word) {
+        return !word.matches("|false")
+                && updates.values().stream().anyMatch(words -> role(words) == Role.DELETE && words.containsKey(word));
     }
 
     private boolean acknowledges(String word, WordReading reading, Map<String, BitSet> words) {
