@@ -19,8 +19,9 @@ import net.jqwik.api.ShrinkingMode;
 
 /** A file that can be read in two ways never gets the wrong verdict, and the option that is printed gives the right one. */
 class CheckDoubtsProperties {
-    private static final Pattern OPTION =
-            Pattern.compile("(?:add|if so: ) (?:(--field) (?:'([^']+)'|([^\\s']*[^\\s'.]))|--join)");
+    /** If only reads gave up, the first question is whether that means an absent key. It does not. */
+    private static final Pattern OPTION = Pattern.compile(
+            "(?:add|if so: |if not:(?= --field info=gave_up)) (?:(--field) (?!absent=gave_up)(?:'([^']+)'|([^\\s']*[^\\s'.]))|--join)");
 
     /** An operation of a store that serves one at a time. A write that timed out had no effect. */
     private record Call(int number, String f, String key, String value, boolean timedOut) {

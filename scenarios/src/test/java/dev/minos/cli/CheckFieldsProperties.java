@@ -69,7 +69,9 @@ class CheckFieldsProperties {
         for (int round = 0; output.charAt(0) != verdict; round++) {
             Matcher option = OPTION.matcher(output);
             assertTrue(round < 5 && option.find(), rules + " " + followed + " " + output);
-            followed.add(option.group(1));
+            // A renamed column of processes can look like one of outcomes, and its user knows better.
+            String process = "=" + names.get("process");
+            followed.add(option.group(1).contains(process + ":") ? "process" + process : option.group(1));
             output = check(text, followed);
         }
 
