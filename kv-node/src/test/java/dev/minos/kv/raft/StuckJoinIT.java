@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -177,7 +178,11 @@ final class StuckJoinIT {
             // The first sync passes the check of the removal, which then needs this disk to leave its joint phase.
             cluster.rules(absent, "PUT", "/disk", "{\"point\":\"log-sync\",\"action\":\"block\",\"after\":1}");
             post(cluster, first, "/remove", "{\"id\":\"" + replaced + "\"}");
-            cluster.await("the joint configuration", () -> cluster.log(absent).contains("old=peers"));
+            // A new cluster also passes through a joint configuration of all members, when it records their disks.
+            Pattern joint = Pattern.compile("cur=peers:\\[(?![^]]*" + replaced + "\\|)[^=]*old=peers");
+            cluster.await(
+                    "the joint configuration",
+                    () -> joint.matcher(cluster.log(absent)).find());
             cluster.kill(first);
             cluster.kill(absent);
             cluster.kill(replaced);
