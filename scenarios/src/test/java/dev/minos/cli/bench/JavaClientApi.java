@@ -9,7 +9,7 @@ import dev.minos.testbed.minos.NodeCommandLine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.UUID;
-import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
 
 /** Minos through one {@link KvClient}, which all clients of the benchmark share, as the threads of an application do. */
 final class JavaClientApi implements RegistryApi {
@@ -31,26 +31,25 @@ final class JavaClientApi implements RegistryApi {
     @Override
     public Session open(Request request, String node) {
         return switch (request) {
-            case PUT -> calling(key -> kv.put("bench-" + key, VALUE));
-            case LINEARIZABLE_READ -> calling(key -> kv.get("bench-" + key));
+            case PUT -> calling(key -> kv.put("bench-" + key, VALUE) > 0);
+            case LINEARIZABLE_READ -> calling(key -> kv.get("bench-" + key).isPresent());
             case TRANSACTION ->
-                calling(key -> kv.txn(Txn.when(Compare.absent("lock-" + key)).then(Op.put("bench-" + key, VALUE))));
-            case LEASE_GRANT -> calling(key -> kv.grantLease(TTL, null));
+                calling(key -> kv.txn(Txn.when(Compare.absent("lock-" + key)).then(Op.put("bench-" + key, VALUE)))
+                        .succeeded());
+            case LEASE_GRANT -> calling(key -> kv.grantLease(TTL, null) > 0);
             case LEASE_RENEWAL -> {
                 long lease = kv.grantLease(TTL, null);
-                yield calling(key -> kv.keepAlive(lease).orElseThrow());
+                yield calling(key -> kv.keepAlive(lease).isPresent());
             }
             case WATCHED_PUT -> watchedPuts("watched/" + UUID.randomUUID());
         };
     }
 
-    /** The client throws unless a request succeeds. */
-    private static Session calling(IntConsumer call) {
+    private static Session calling(IntPredicate call) {
         return new Session() {
             @Override
             public boolean perform(int key) {
-                call.accept(key);
-                return true;
+                return call.test(key);
             }
 
             @Override
