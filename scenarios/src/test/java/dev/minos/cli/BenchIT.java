@@ -92,7 +92,8 @@ final class BenchIT {
                         + System.getProperty("java.class.path") + "' dev.minos.cli.Main \"$@\"");
         SampleHistories.writeTo(home.resolve("test_data/jepsen"));
         Path peer = program(home.resolve("peer"), "test -d test_data");
-        Path history = home.resolve("test_data/jepsen/9.log");
+        Path history = Files.writeString(
+                home.resolve("9.log"), "f,expected,value,start,end\nwrite,,1,1,2\ncas,1,2,3,4\nread,,2,5,6\n");
         Path other = program(home.resolve("other"), "grep -q cas \"$1\"");
         List<String> words =
                 List.of("commands", "--rounds=1", "--porcupine=" + peer, "--history=" + history, "--peer=" + other);

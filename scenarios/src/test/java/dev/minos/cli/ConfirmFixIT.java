@@ -21,7 +21,8 @@ final class ConfirmFixIT {
             values, garbage = {"/ready": b""}, [b"?"] * 20
             class Handler(http.server.BaseHTTPRequestHandler):
                 def do_GET(self):
-                    value = garbage.pop() if garbage and self.path != "/ready" else values.get(self.path, b"")
+                    is_of_clients = self.path != "/ready" and "baseline" not in self.path
+                    value = garbage.pop() if garbage and is_of_clients else values.get(self.path, b"")
                     self.send_response(200 if self.path in values else 404)
                     self.send_header("Content-Length", len(value))
                     self.send_header("Connection", "close")
