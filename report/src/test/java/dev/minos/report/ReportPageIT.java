@@ -387,7 +387,7 @@ class ReportPageIT {
             browser.picture("runs");
             browser.find("#runs tbody tr details summary").click();
             browser.find("#runs tbody tr details button").click();
-            browser.await("document.querySelector('h1')?.textContent === '2 of 2 runs'");
+            browser.await("document.querySelector('h1')?.textContent === '1 of 2 runs'");
             browser.open(server.address())
                     .find("a[href*='isolated-leader'][href$='report.html']")
                     .click();

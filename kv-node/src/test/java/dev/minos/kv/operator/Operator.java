@@ -10,6 +10,7 @@ import dev.minos.kv.operator.Model.Standing;
 import dev.minos.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -205,7 +206,17 @@ final class Operator {
         invariants.checkArrival();
     }
 
+    /** The record beside the directory would make the node wait. Without it, the cluster's own defences are tested. */
+    private static void forgetFormerDisks(Path data) {
+        try {
+            Files.deleteIfExists(data.resolveSibling("." + data.getFileName() + ".minos-disks"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private void prepareForStranger(Machine machine) {
+        forgetFormerDisks(machine.data);
         if (machine.flags != Flags.PEERS) {
             // An empty node that joins an empty founder makes a second established cluster, which rightly ignores
             // calls.
