@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.minos</groupId>
     <artifactId>minos</artifactId>
-    <version>0.9.0-SNAPSHOT</version>
+    <version>0.9.0</version>
   </parent>
 
   <artifactId>fault-injector</artifactId>
