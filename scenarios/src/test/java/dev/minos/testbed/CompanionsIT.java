@@ -3,6 +3,9 @@ package dev.minos.testbed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
 import dev.minos.report.ReportPage;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
@@ -21,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,9 +71,13 @@ final class CompanionsIT {
                             .mapToLong(StatusSample::commit)
                             .filter(commit -> commit > 0)
                             .summaryStatistics();
+            History history = new RecordedRun(replay.directory()).history();
+            long own = IntStream.range(0, history.size())
+                    .filter(op -> history.f(op).equals(Operation.WRITE) && history.outcome(op) == Outcome.OK)
+                    .count();
             assertTrue(
-                    commits.getMax() - commits.getMin() > replay.operations(),
-                    "the other workloads write too: " + commits);
+                    commits.getMax() - commits.getMin() > 2 * own,
+                    "the other workloads write too: " + commits + " beside " + own + " own writes");
         }
     }
 
