@@ -6,7 +6,7 @@
 
   <groupId>dev.minos</groupId>
   <artifactId>minos</artifactId>
-  <version>0.9.0</version>
+  <version>0.10.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Minos</name>
   <description>A testbed and a judge for replicated key-value stores.</description>

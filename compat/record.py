@@ -165,7 +165,10 @@ def record_search(minos: str) -> None:
 def record_sweep(minos: str) -> None:
     """Leaves an unfinished sweep, and the document that it printed."""
     options = "--crash-points --time 90s --replays 0 --seed 1 --store-build recorded --json --out out/sweep".split()
-    Path("sweep.json").write_bytes(subprocess.check_output([minos, "search", *options]))
+    sweep = subprocess.run([minos, "search", *options], stdout=subprocess.PIPE)
+    if sweep.returncode != 2:
+        sys.exit("expected exit code 2 from an unfinished sweep")
+    Path("sweep.json").write_bytes(sweep.stdout)
     Path("out/sweep/latest").resolve().rename("runs/sweep")
 
 

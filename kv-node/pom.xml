@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.minos</groupId>
     <artifactId>minos</artifactId>
-    <version>0.9.0</version>
+    <version>0.10.0-SNAPSHOT</version>
   </parent>
 
   <artifactId>kv-node</artifactId>

@@ -22,7 +22,7 @@
     <dependency>
       <groupId>dev.minos</groupId>
       <artifactId>junit</artifactId>
-      <version>0.9.0</version>
+      <version>0.10.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>

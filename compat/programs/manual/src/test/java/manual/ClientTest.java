@@ -13,12 +13,14 @@ import dev.minos.kv.client.KvClient;
 import dev.minos.kv.client.KvException;
 import dev.minos.kv.client.Leadership;
 import dev.minos.kv.client.Level;
+import dev.minos.kv.client.Mirror;
 import dev.minos.kv.client.Op;
 import dev.minos.kv.client.Txn;
 import dev.minos.kv.client.UnavailableException;
 import dev.minos.kv.client.UnknownOutcomeException;
 import dev.minos.kv.client.Watch;
 import dev.minos.kv.client.WatchCompactedException;
+import dev.minos.kv.client.WatchStatus;
 import dev.minos.kv.client.Write;
 import dev.minos.kv.client.WriteResult;
 import java.io.IOException;
@@ -110,6 +112,21 @@ class ClientTest {
             assertTrue(watch.next(PATIENCE).isPresent() && rest.next(PATIENCE).isPresent());
         } catch (WatchCompactedException | UnknownOutcomeException e) {
             throw new AssertionError("the node is healthy", e);
+        }
+    }
+
+    @Test
+    void aTransactionIsSeenWhole() throws InterruptedException {
+        try (Mirror config = kv.mirror("db/");
+                Watch watch = kv.watch("db/")) {
+            Mirror.Snapshot before = config.snapshot();
+            kv.txn(Txn.of(Op.put("db/host", "10.0.0.7"), Op.put("db/port", "5432")));
+
+            assertEquals(2, config.awaitChange(before, PATIENCE).keys().size());
+            assertEquals(2, watch.nextTransaction(PATIENCE).size());
+            WatchStatus status = watch.status();
+            assertTrue(status.connected() && config.status().connected());
+            assertEquals(1, status.indexes().size());
         }
     }
 

@@ -165,8 +165,13 @@ final class StoredFilesIT {
     private void assertSweep() throws IOException {
         Path printed = directory.resolve("sweep.json");
         if (Files.exists(printed)) {
-            JsonNode counts = new ObjectMapper().readTree(printed.toFile()).required("sweep");
-            minos(0, "report", "--exit-code", file("runs/sweep"));
+            JsonNode document = new ObjectMapper().readTree(printed.toFile());
+            JsonNode counts = document.required("sweep");
+            minos(
+                    document.required("outcome").asText().equals("expected") ? 0 : 2,
+                    "report",
+                    "--exit-code",
+                    file("runs/sweep"));
             String page = Files.readString(directory.resolve("runs/sweep/report.html"));
             String sentence = "%s of %s calls were failed in turn, and %s of %s trials"
                     .formatted(
