@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ final class Acknowledgements {
     private final History history;
     private final HistoryFacts evidence;
     private final FieldWords field;
+    private final Map<String, BitSet> byWord;
     private final Set<String> usual;
 
     /** The successful updates with each word, by function. */
@@ -39,6 +41,7 @@ final class Acknowledgements {
         this.history = question.history;
         this.evidence = question.evidence();
         this.field = field;
+        this.byWord = byWord;
         this.usual = usual;
         byWord.forEach((word, ops) -> ops.stream()
                 .filter(op -> evidence.role(op) != Role.QUERY)
@@ -60,7 +63,7 @@ final class Acknowledgements {
             }
             Acknowledgements words = new Acknowledgements(question, field, byWord, usual);
             Doubt doubt = isContext || byWord.size() < 2 || usual.size() > 1 ? null : words.refusal(Doubt.Kind.FIELDS);
-            doubt = doubt == null ? words.ofEchoes(byWord) : doubt;
+            doubt = doubt == null ? words.ofEchoes() : doubt;
             if (doubt != null) {
                 return doubt;
             }
@@ -74,7 +77,7 @@ final class Acknowledgements {
      * queries, one beside a stated outcome, and one that a key outlives. A flag that is false needs the majority, and a
      * second query.
      */
-    private @Nullable Doubt ofEchoes(Map<String, BitSet> byWord) {
+    private @Nullable Doubt ofEchoes() {
         // A zero counts here, because it may have been written, and many clients show it for an absent key.
         BitSet withData = evidence.where(op ->
                 history.outcome(op) == Outcome.OK && evidence.role(op) == Role.QUERY && !evidence.findsNothing(op));
@@ -195,8 +198,7 @@ final class Acknowledgements {
             Doubt doubt = reading.ofPass(kind, Meaning.OK);
             if (doubt == null && isOfCas && isOfDeletes(word.getKey())) {
                 // An indeterminate write may explain a mismatch, but not an absent key.
-                BitSet all = evidence.where(
-                        op -> history.outcome(op) == Outcome.OK && field.at(op).equals(word.getKey()));
+                BitSet all = Objects.requireNonNull(byWord.get(word.getKey()));
                 doubt = new WordReading(question, field, all, Meaning.ABSENT).ofPass(kind, Meaning.OK);
             }
             if (doubt == null && !isOfCas && words.size() == 2) {
@@ -211,7 +213,7 @@ final class Acknowledgements {
 
     /** A flag that is false, or empty, may mean something else for each function. */
     private boolean isOfDeletes(String word) {
-        return !word.matches("|false")
+        return !FieldWords.isUnset(word)
                 && updates.values().stream().anyMatch(words -> role(words) == Role.DELETE && words.containsKey(word));
     }
 

@@ -144,9 +144,8 @@ final class Acquittals {
     private void supposeResponse(FieldWords field, BitSet ops, boolean isUsual, boolean hasWrites) {
         int first = ops.nextSetBit(0);
         BitSet compareAndSets = HistoryFacts.among(ops, op -> evidence.role(op) == Role.CAS);
-        // Go records false for a flag that does not concern an operation, so each function may mean something else by
-        // it.
-        boolean isUnset = field.isUnused() && field.at(first).matches("|false");
+        // Each function may mean something else by a flag that is not set.
+        boolean isUnset = field.isUnused() && FieldWords.isUnset(field.at(first));
         if (isUnset || compareAndSets.equals(ops)) {
             add(field, compareAndSets, Meaning.MISMATCH);
         }

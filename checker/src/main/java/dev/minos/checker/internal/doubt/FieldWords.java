@@ -86,6 +86,11 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
                 name, isUnused, op -> at(op).isEmpty() || frequent.contains(at(op)) ? words.apply(op) : "…");
     }
 
+    /** Returns whether the word is what Go records for a flag that does not concern an operation. */
+    static boolean isUnset(String word) {
+        return word.isEmpty() || word.equals("false");
+    }
+
     /** Returns whether the word is one that the formats document for an indeterminate outcome. */
     boolean saysTimeout(int op) {
         return OutcomeWords.of(Header.plain(at(op))) == Outcome.INFO;
@@ -116,7 +121,10 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
         return usual;
     }
 
-    /** Returns whether the field is empty because the operation got no response, or may have got none. */
+    /**
+     * Returns whether the operation may have had any content. Where a successful operation leaves an unused field empty, that
+     * is a content like any other.
+     */
     boolean isMissing(History history, int op) {
         return at(op).isEmpty() && !(isUnused && history.outcome(op) == Outcome.OK);
     }

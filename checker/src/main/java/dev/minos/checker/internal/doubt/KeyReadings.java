@@ -130,20 +130,12 @@ record KeyReadings(Question question, FieldWords field, String yes, String no) {
     }
 
     /**
-     * Returns whether the operation may concern any key. Where a successful operation leaves an unused field empty,
-     * that is a key like any other.
-     */
-    private boolean isUnplaced(int op) {
-        return field.isMissing(question.history, op);
-    }
-
-    /**
      * Checks a reading of the question's history with this key. An update without a key or a value, such as an indeterminate
      * delete, is tried at each violated key in turn, and a key that it explains is left out.
      */
     CheckResult check(History read) {
         BitSet movable = question.evidence()
-                .where(op -> isUnplaced(op)
+                .where(op -> field.isMissing(question.history, op)
                         && read.outcome(op) == Outcome.INFO
                         && !read.f(op).equals(Operation.READ)
                         && read.argument(op) == Values.NULL);
@@ -182,7 +174,8 @@ record KeyReadings(Question question, FieldWords field, String yes, String no) {
     private History keyed(History history, BitSet moved, String content) {
         BitSet unplaced = new BitSet();
         IntStream.range(0, history.size())
-                .filter(op -> isUnplaced(op) && !moved.get(op) && history.outcome(op) != Outcome.FAIL)
+                .filter(op ->
+                        field.isMissing(question.history, op) && !moved.get(op) && history.outcome(op) != Outcome.FAIL)
                 .filter(op -> question.evidence().role(op) != Role.QUERY)
                 .forEach(op -> unplaced.set(history.argument(op)));
         History keyed = history.withKeys(op -> {
@@ -190,7 +183,7 @@ record KeyReadings(Question question, FieldWords field, String yes, String no) {
             return history.key(op) == History.NONE ? part : List.of(history.key(op), part);
         });
         BitSet omitted = question.evidence()
-                .where(op -> isUnplaced(op)
+                .where(op -> field.isMissing(question.history, op)
                         || (question.evidence().role(op) == Role.QUERY && unplaced.get(history.result(op))));
         return omitted.isEmpty()
                 ? keyed
@@ -208,7 +201,8 @@ record KeyReadings(Question question, FieldWords field, String yes, String no) {
         // A pass may rest on more keys for an operation than the one that it had.
         boolean isOpen = then == Validity.VALID
                 && IntStream.range(0, question.history.size())
-                        .anyMatch(op -> isUnplaced(op) && question.history.outcome(op) == Outcome.INFO);
+                        .anyMatch(op ->
+                                field.isMissing(question.history, op) && question.history.outcome(op) == Outcome.INFO);
         return question.ask(
                 Doubt.Kind.FIELDS, text, evidence, new Doubt.Answer(yes, isOpen ? Validity.UNKNOWN : then), no);
     }
