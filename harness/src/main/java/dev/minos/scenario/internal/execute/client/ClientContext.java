@@ -60,6 +60,7 @@ public abstract class ClientContext implements BuiltInRun {
     private volatile boolean isOverdue;
 
     private volatile ServiceTally healthy;
+    private volatile Baseline baseline = Baseline.NONE;
     private volatile long disturbedNanos = -1;
     private volatile long wroteNanos;
 
@@ -144,6 +145,11 @@ public abstract class ClientContext implements BuiltInRun {
         policy = other;
         isDown = isNodeDown;
         healthy = new ServiceTally(system, measured);
+        baseline = measured;
+    }
+
+    public Baseline baseline() {
+        return baseline;
     }
 
     /** Returns how the nodes responded before the first fault. */

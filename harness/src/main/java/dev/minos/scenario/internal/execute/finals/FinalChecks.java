@@ -8,6 +8,7 @@ import dev.minos.scenario.internal.execute.client.Clients;
 import dev.minos.scenario.internal.execute.client.RunFacts;
 import dev.minos.scenario.internal.execute.reuse.ClusterLease;
 import dev.minos.scenario.internal.execute.reuse.Rereads;
+import dev.minos.scenario.internal.judge.failure.StoreFailures;
 import dev.minos.scenario.internal.judge.service.FinalResults;
 import dev.minos.scenario.internal.judge.service.MachineLoad;
 import dev.minos.scenario.internal.record.Checks;
@@ -173,7 +174,20 @@ public record FinalChecks(
         return supervisor.lost().isEmpty() ? null : "a node cannot run with its damaged files";
     }
 
-    private FinalResults results(Results all, String whyNotEnded, long fromNanos, long toNanos) {
+    private Results ofBaseline() {
+        String wrong = context.baseline().wrongRead();
+        return wrong == null
+                ? Results.NONE
+                : Results.of(
+                        Checks.OTHER_READS,
+                        List.of(Effect.STORE_FAILED
+                                .of(wrong)
+                                .withSymptom(StoreFailures.symptom(
+                                        "a new cluster returns a value that was never written"))));
+    }
+
+    private FinalResults results(Results checked, String whyNotEnded, long fromNanos, long toNanos) {
+        Results all = checked.and(ofBaseline());
         List<String> listed = new ArrayList<>(TIMED);
         if (context.otherReads().hasReads() || all.hasObjection(Checks.OTHER_READS)) {
             listed.add(Checks.OTHER_READS);

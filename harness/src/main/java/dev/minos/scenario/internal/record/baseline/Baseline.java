@@ -15,13 +15,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param services which nodes serve each request, by the {@linkplain ServiceTally#nameOf name} of a request
  * @param capacity null if it was not measured
+ * @param wrongRead a sentence on a read that returned a value although its key was never written; null if none did
  */
 public record Baseline(
-        Map<String, Service> services, @Nullable Capacity capacity) {
+        Map<String, Service> services,
+        @Nullable Capacity capacity,
+        @Nullable String wrongRead) {
     public static final Baseline NONE = new Baseline(Map.of(), null);
 
     public Baseline {
         services = Collections.unmodifiableMap(new TreeMap<>(services));
+    }
+
+    public Baseline(Map<String, Service> services, @Nullable Capacity capacity) {
+        this(services, capacity, null);
     }
 
     /** Returns whether one node took the writes, and the others refused them. */

@@ -1,6 +1,8 @@
 package dev.minos.scenario.internal.record.baseline;
 
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.fault.internal.support.Threads;
+import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.describe.state.SmallRequests;
@@ -59,6 +61,9 @@ public final class BaselineMeter implements AutoCloseable {
 
     private final SystemUnderTest system;
     private final Function<String, Request> write;
+    /** Whether an unwritten key must be absent. A user's own kind of object may begin with a value. */
+    private final boolean hasRegisters;
+
     private final BooleanSupplier stopped;
     private final ServiceTally tally;
     private final List<String> nodes;
@@ -68,12 +73,16 @@ public final class BaselineMeter implements AutoCloseable {
     /** A node that has acknowledged a write; null before that. */
     private volatile @Nullable String server;
 
+    private volatile @Nullable String wrongRead;
+
     private record Connection(String node, int number) {}
 
     /** @param workload decides the form of the writes, which is that of the final checks */
     public BaselineMeter(SystemUnderTest system, Workload workload, BooleanSupplier stopped) {
         this.system = system;
         this.write = SmallRequests.writes(workload, system.readModes().get(0).name());
+        this.hasRegisters = workload.kind().state(History.builder().build(), workload) != null
+                && write.apply(ABSENT_KEY) instanceof Request.Write;
         this.stopped = () -> stopped.getAsBoolean() || !system.crashes().isEmpty();
         this.tally = new ServiceTally(system, Baseline.NONE);
         this.nodes = system.members();
@@ -93,7 +102,7 @@ public final class BaselineMeter implements AutoCloseable {
                 return number;
             });
         } while (!isServedEverywhere() && pauseWithin(sinceNanos, SETTLING));
-        return new Baseline(tally.services(), capacity);
+        return new Baseline(tally.services(), capacity, wrongRead);
     }
 
     /**
@@ -145,7 +154,16 @@ public final class BaselineMeter implements AutoCloseable {
         List<Request> requests = new ArrayList<>(List.of(write.apply(key(number))));
         system.readModes().forEach(mode -> requests.add(SmallRequests.read(system, ABSENT_KEY, mode.name())));
         for (Request request : requests) {
-            tally.responded(nodes.get(number), request, send(new Connection(nodes.get(number), 0), request));
+            Reply reply = send(new Connection(nodes.get(number), 0), request);
+            tally.responded(nodes.get(number), request, reply);
+            if (hasRegisters
+                    && request instanceof Request.Read
+                    && reply.outcome() == Outcome.OK
+                    && reply.value() != null) {
+                wrongRead =
+                        "before the clients began, a " + request.mode() + " read at " + nodes.get(number) + " returned "
+                                + Phrases.value(Phrases.shortened(reply.value())) + " for a key that was never written";
+            }
         }
     }
 
