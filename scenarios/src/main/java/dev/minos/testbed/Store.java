@@ -8,7 +8,6 @@ import dev.minos.fault.AdminFault;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.scenario.internal.record.MaskedFiles;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
@@ -65,14 +64,6 @@ public interface Store {
     default Secrets secrets() {
         SystemDescription description = description();
         return description == null ? Secrets.NONE : description.secrets();
-    }
-
-    /**
-     * Masks the secrets in the runs of a directory. Call it after their nodes have stopped, and before their pages are
-     * made.
-     */
-    default void maskSecrets(Path directory, Consumer<String> told) {
-        new MaskedFiles(secrets()).maskAll(directory, told);
     }
 
     /** Returns the administrative operations that the store's system file describes. */

@@ -14,6 +14,7 @@ import dev.minos.search.strategy.Nightly;
 import dev.minos.testbed.builtin.Catalogue;
 import dev.minos.testbed.fit.Fitting;
 import dev.minos.yaml.internal.Suggestion;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -175,10 +176,8 @@ public final class Testbed {
         ScenarioRun.Setup setup =
                 new ScenarioRun.Setup(seed, null, command, clusters, new Progress.Display(told, false));
         RunResult result;
-        try {
+        try (Closeable masking = Masking.of(place.store().secrets(), directory.path(), told::println)) {
             result = new SuiteRun(suite, setup, directory, ended -> {}).run().get(0);
-        } finally {
-            place.store().maskSecrets(directory.path(), told::println);
         }
         try {
             ReportPage.write(directory.path());

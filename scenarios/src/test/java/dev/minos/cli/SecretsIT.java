@@ -3,11 +3,17 @@ package dev.minos.cli;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.minos.fault.internal.namespace.NamespaceTestbed;
+import dev.minos.fault.internal.support.Trees;
 import dev.minos.fault.internal.support.Waiting;
+import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +22,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Neither the output nor a file below {@code --out} has a secret of the system file, although the node logs it and crashes with it. */
 final class SecretsIT {
@@ -99,6 +107,53 @@ final class SecretsIT {
         Path hidden = Files.readSymbolicLink(log.resolveSibling("a.conf")).getParent();
         assertTrue(Waiting.until(() -> !Files.exists(hidden), Duration.ofSeconds(30)), "the guard deletes " + hidden);
         assertEquals(List.of(), leaks());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"run, any", "run, namespace", "search, any"})
+    @TakesLong
+    void aKilledTestbedLeavesNoSecretInTheFilesOfItsNodes(String command, String network) throws Exception {
+        assumeTrue(network.equals("any") || NamespaceTestbed.obstacle() == null, NamespaceTestbed::obstacle);
+        store.write(
+                "for name in 'own.txt', data + '/users': open(name, 'w').write(os.environ['A'])",
+                "network: " + network
+                        + "\nenvironment: {A: '{secret:MY_LOGIN}'}\nfiles: {data/a.conf: '{secret:MY_LOGIN}'}\n");
+        String line = command.equals("run") ? store.run() + " --time 60s" : store.search();
+        Map<String, String> variables = Map.of("MY_LOGIN", SECRET);
+
+        try (CommandProcess minos =
+                CommandProcess.start(store.directory(), variables, (line + " --out " + store.runs()).split(" "))) {
+            Await.until(minos::output, Duration.ofSeconds(60), () -> leaksOf("users"));
+            minos.process().destroyForcibly().waitFor();
+        }
+
+        Await.until(
+                "the notice of the moved files",
+                Duration.ofSeconds(60),
+                () -> !files("masked.txt").isEmpty());
+        assertEquals(List.of(), leaks());
+        assertEquals(
+                "*".repeat(SECRET.length()), Files.readString(files("own.txt").get(0)));
+        Path moved =
+                Path.of(Files.readString(files("masked.txt").get(0)).strip().replaceFirst(".* moved to ", ""));
+        try (Stream<Path> files = Files.walk(moved)) {
+            assertTrue(files.anyMatch(file -> file.endsWith("users") && leaks(file)), "the data is kept");
+        } finally {
+            Trees.remove(moved);
+        }
+    }
+
+    private boolean leaksOf(String name) throws IOException {
+        return files(name).stream().anyMatch(SecretsIT::leaks);
+    }
+
+    /** A running search deletes files while they are listed. */
+    private List<Path> files(String name) throws IOException {
+        try (Stream<Path> files = Files.walk(store.runs())) {
+            return files.filter(file -> file.endsWith(name)).toList();
+        } catch (NoSuchFileException | UncheckedIOException changing) {
+            return List.of();
+        }
     }
 
     private static void assertMasked(String output) {

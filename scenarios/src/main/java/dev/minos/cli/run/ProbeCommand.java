@@ -22,9 +22,11 @@ import dev.minos.system.described.SystemDescription;
 import dev.minos.system.internal.host.NodeOutput;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.testbed.Links;
+import dev.minos.testbed.Masking;
 import dev.minos.testbed.Place;
 import dev.minos.testbed.Places;
 import dev.minos.testbed.builtin.Catalogue;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -108,10 +110,14 @@ public final class ProbeCommand implements Callable<Integer> {
         }
         Scenario healthy = Catalogue.scenario("healthy").orElseThrow().withNodes(nodes(place));
         if (Relaunch.isDue(place, false, Stream.empty())) {
-            return Relaunch.call(spec);
+            return Relaunch.call(spec, place);
         }
         RunDirectory directory = new RunDirectory(Files.createTempDirectory(Files.createDirectories(out), "probe-"));
-        try (SystemUnderTest system = place.make(healthy, directory, 1, Links.AS_NEEDED)) {
+        try (Closeable masking = Masking.of(
+                        place.store().secrets(),
+                        directory.path(),
+                        spec.commandLine().getOut()::println);
+                SystemUnderTest system = place.make(healthy, directory, 1, Links.AS_NEEDED)) {
             probe(system, healthy.workload(), directory);
             if (!faults.isEmpty()) {
                 faults.list();
@@ -127,8 +133,6 @@ public final class ProbeCommand implements Callable<Integer> {
                 Trees.remove(directory.path());
             }
             throw e;
-        } finally {
-            place.store().maskSecrets(directory.path(), spec.commandLine().getOut()::println);
         }
         Trees.remove(directory.path());
         return ExitCode.AS_EXPECTED;

@@ -5,6 +5,8 @@ import dev.minos.fault.Need;
 import dev.minos.fault.internal.namespace.NamespaceTestbed;
 import dev.minos.system.internal.host.Means;
 import dev.minos.testbed.Place;
+import dev.minos.testbed.SecretGuard;
+import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,7 +41,7 @@ public final class Relaunch {
      *
      * @param more what it is told beside the words of this one
      */
-    public static int call(CommandSpec spec, String... more) throws IOException {
+    public static int call(CommandSpec spec, Place place, String... more) throws IOException {
         String obstacle = NamespaceTestbed.obstacle();
         if (obstacle != null) {
             throw new IOException("This machine cannot create network namespaces: " + obstacle + ".");
@@ -50,6 +52,7 @@ public final class Relaunch {
         // Inside, root cannot write to another user's directory, such as a workspace that is mounted into a container.
         File out = spec.findOption("--out").<Path>getValue().toFile();
         boolean isNew = out.mkdirs();
+        Closeable guard = SecretGuard.start(place.store().secrets(), out.toPath());
         int code = NamespaceTestbed.relaunch(Main.class, words);
         if (isNew) {
             // This fails if the command has kept anything there.
@@ -58,6 +61,7 @@ public final class Relaunch {
         if (code > KILLED) {
             throw new IOException("The testbed was killed by signal " + (code - KILLED) + " inside its namespaces.");
         }
+        guard.close();
         return code;
     }
 }

@@ -73,7 +73,7 @@ public final class ReplayCommand extends Subcommand {
         Place place =
                 named.place(failure.run().files(), compose, spec.commandLine().getErr());
         if (Relaunch.isDue(place, replay.packets(), Stream.of(replay.scenario().needs()))) {
-            return Relaunch.call(spec);
+            return Relaunch.call(spec, place);
         }
         named.noteChange(failure, place, spec.commandLine().getErr());
         if (failure.finding() != null) {

@@ -197,8 +197,8 @@ public final class RunCommand extends Subcommand {
                 place, inNamespaces, mayEnter ? suite.scenarios().stream().map(Scenario::needs) : Stream.empty())) {
             // What has been told of a suite that is drawn must be true inside, too.
             return seed == null && suite.name().equals(Nightly.NAME)
-                    ? Relaunch.call(spec, "--seed", Long.toString(drawn))
-                    : Relaunch.call(spec);
+                    ? Relaunch.call(spec, place, "--seed", Long.toString(drawn))
+                    : Relaunch.call(spec, place);
         }
         suite = new Prerequisites(place, style.links(), Machine::missing)
                 .applyTo(suite, skipUnavailable, spec.commandLine().getErr()::println);

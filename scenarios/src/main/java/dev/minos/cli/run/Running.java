@@ -33,7 +33,9 @@ import dev.minos.search.strategy.Nightly;
 import dev.minos.system.internal.spi.UnexplainedResponses;
 import dev.minos.testbed.Clusters;
 import dev.minos.testbed.Links;
+import dev.minos.testbed.Masking;
 import dev.minos.testbed.Place;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -174,10 +176,8 @@ final class Running {
                 terminal.flush();
             }
             List<RunResult> results;
-            try {
+            try (Closeable masking = Masking.of(place.store().secrets(), directory.path(), this::warn)) {
                 results = run.run();
-            } finally {
-                place.store().maskSecrets(directory.path(), this::warn);
             }
             live.over();
             interruption.exitCode(exitCode(results));

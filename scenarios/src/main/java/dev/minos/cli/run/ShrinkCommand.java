@@ -21,7 +21,9 @@ import dev.minos.scenario.internal.shrink.Reproduction;
 import dev.minos.search.finding.BugReport;
 import dev.minos.testbed.Clusters;
 import dev.minos.testbed.Links;
+import dev.minos.testbed.Masking;
 import dev.minos.testbed.Place;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -101,7 +103,7 @@ public final class ShrinkCommand extends Subcommand {
         PrintWriter terminal = spec.commandLine().getErr();
         if (Relaunch.isDue(
                 place, recorded.packets(), Stream.of(recorded.scenario().needs()))) {
-            return Relaunch.call(spec);
+            return Relaunch.call(spec, place);
         }
         named.noteChange(failure, place, terminal);
         terminal.println("target   " + kind.description());
@@ -115,10 +117,8 @@ public final class ShrinkCommand extends Subcommand {
         Reproducer reproducer = Reproducer.of(original.path(), kind, true, workplace);
         try (Interruption interruption = Interruption.of(reproducer::interrupt)) {
             Reproduction result;
-            try {
+            try (Closeable masking = Masking.of(place.store().secrets(), directory.path(), terminal::println)) {
                 result = reproducer.shrink(budget);
-            } finally {
-                place.store().maskSecrets(directory.path(), terminal::println);
             }
             int code = conclude(result, directory, original, terminal);
             if (result.latest() != null) {

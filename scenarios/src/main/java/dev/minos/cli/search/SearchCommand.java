@@ -26,6 +26,7 @@ import dev.minos.search.generate.FaultTemplate;
 import dev.minos.search.generate.WorkloadSource;
 import dev.minos.testbed.Clusters;
 import dev.minos.testbed.Links;
+import dev.minos.testbed.Masking;
 import dev.minos.testbed.Place;
 import dev.minos.testbed.Places;
 import dev.minos.testbed.SearchedPlace;
@@ -33,6 +34,7 @@ import dev.minos.testbed.Testbed;
 import dev.minos.testbed.UpgradeOptions;
 import dev.minos.testbed.builtin.Catalogue;
 import dev.minos.yaml.internal.Suggestion;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -213,7 +215,7 @@ public final class SearchCommand implements Callable<Integer> {
         Stream<FaultTemplate> wished = FaultFamily.allTemplates().stream()
                 .filter(fault -> !wish.excluded().containsKey(FaultFamily.of(fault)));
         if (Relaunch.isDue(place, false, wished.map(FaultTemplate::needs))) {
-            return Relaunch.call(spec);
+            return Relaunch.call(spec, place);
         }
         long drawn = seed == null ? ThreadLocalRandom.current().nextLong(1, 1_000_000_000) : seed;
         String command = String.join(" ", spec.commandLine().getParseResult().originalArgs());
@@ -263,6 +265,7 @@ public final class SearchCommand implements Callable<Integer> {
             settings.known().warnings().forEach(warning -> terminal.line("warning  " + warning));
             Search search = new Search(settings, searched, scope, directory, terminal);
             try (Interruption interruption = Interruption.of(search::interrupt);
+                    Closeable masking = Masking.of(place.store().secrets(), directory.work(), terminal::line);
                     directory) {
                 try {
                     // Otherwise a search that is killed would leave the outcome of the one before it.

@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.record;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -12,12 +13,14 @@ import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Scanner;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -127,20 +130,30 @@ public record MaskedFiles(Secrets secrets) {
         }
     }
 
+    /** A kill can cut the last line within a string. That line keeps lacking its end, by which readers recognize it. */
     private void maskLines(Path file, Predicate<String> isData) throws IOException {
-        try (Stream<String> lines = Files.lines(file)) {
-            if (lines.allMatch(line -> line.equals(json(line, isData)))) {
+        try (BufferedReader in = reader(file)) {
+            if (in.lines().noneMatch(secrets::mayBeIn)) {
                 return;
             }
         }
         Path part = file.resolveSibling(file.getFileName() + ".part");
-        try (BufferedReader in = Files.newBufferedReader(file);
+        try (Scanner in = new Scanner(reader(file)).useDelimiter("(?<=\n)");
                 BufferedWriter out = Files.newBufferedWriter(part)) {
-            for (String line = in.readLine(); line != null; line = in.readLine()) {
-                out.write(json(line, isData) + "\n");
+            while (in.hasNext()) {
+                String line = in.next();
+                out.write(line.endsWith("\n") ? json(line, isData) : secrets.masked(line));
+            }
+            if (in.ioException() != null) {
+                throw in.ioException();
             }
         }
         AtomicFiles.move(part, file);
+    }
+
+    /** It accepts a character that was cut too. */
+    private static BufferedReader reader(Path file) throws IOException {
+        return new BufferedReader(new InputStreamReader(Files.newInputStream(file), UTF_8));
     }
 
     private void blank(Path file) throws IOException {

@@ -39,7 +39,12 @@ public final class Secrets {
     private final List<SecretPattern> secrets;
     private final Pattern starts;
     private final Pattern pattern;
-    private final List<String> configFiles;
+    private final Contents contents;
+
+    /** The secrets as data, for another process. */
+    public record Contents(List<Word> words, List<String> configFiles) {}
+
+    public record Word(String text, boolean isOrdinary) {}
 
     /** A system that has secrets. */
     public interface Source {
@@ -56,19 +61,32 @@ public final class Secrets {
      * @param configFiles those that Minos writes into a node's directory
      */
     public Secrets(Stream<String> values, Predicate<String> isOrdinary, List<String> configFiles) {
+        this(new Contents(
+                values.flatMap(String::lines)
+                        .map(String::strip)
+                        .filter(word -> word.codePoints().count() >= SecretPattern.SHORTEST)
+                        .filter(word -> !word.matches("(?i)true|false|null|none|debug|info|warn|error|fatal|panic"))
+                        .flatMap(word -> Stream.concat(Stream.of(word), SecretPattern.inBase64(word)))
+                        .distinct()
+                        .map(word -> new Word(word, isOrdinary.test(word)))
+                        .toList(),
+                List.copyOf(configFiles)));
+    }
+
+    public Secrets(Contents contents) {
+        this.contents = contents;
         // A password comes before any shorter one with which it begins.
-        this.secrets = values.flatMap(String::lines)
-                .map(String::strip)
-                .filter(word -> word.codePoints().count() >= SecretPattern.SHORTEST)
-                .filter(word -> !word.matches("(?i)true|false|null|none|debug|info|warn|error|fatal|panic"))
-                .flatMap(word -> Stream.concat(Stream.of(word), SecretPattern.inBase64(word)))
-                .distinct()
-                .sorted(Comparator.comparingInt(String::length).reversed())
-                .map(word -> new SecretPattern(word, isOrdinary.test(word)))
+        this.secrets = contents.words().stream()
+                .sorted(Comparator.comparingInt((Word word) -> word.text().length())
+                        .reversed())
+                .map(word -> new SecretPattern(word.text(), word.isOrdinary()))
                 .toList();
         this.starts = Pattern.compile(any(SecretPattern::start));
         this.pattern = Pattern.compile(any(SecretPattern::whole) + "|" + any(SecretPattern::shortened));
-        this.configFiles = List.copyOf(configFiles);
+    }
+
+    public Contents contents() {
+        return contents;
     }
 
     private String any(Function<SecretPattern, String> form) {
@@ -84,7 +102,7 @@ public final class Secrets {
     }
 
     public List<String> configFiles() {
-        return configFiles;
+        return contents.configFiles();
     }
 
     /**

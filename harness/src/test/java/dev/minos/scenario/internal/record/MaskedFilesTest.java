@@ -73,4 +73,14 @@ final class MaskedFilesTest {
             Trees.remove(kept);
         }
     }
+
+    @Test
+    void aLineThatAKillHasTornIsMaskedAndStaysTorn(@TempDir Path run) throws IOException {
+        Path history = Files.writeString(
+                run.resolve("history.jsonl"), "{\"error\":\"bad sesame-42\"}\n{\"error\":\"bad sesame-42");
+
+        new MaskedFiles(new Secrets(Stream.of("sesame-42"), List.of())).maskAll(run, Assertions::fail);
+
+        assertEquals("{\"error\":\"bad ***\"}\n{\"error\":\"bad ***", Files.readString(history));
+    }
 }
