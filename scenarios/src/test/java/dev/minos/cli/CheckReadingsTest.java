@@ -221,4 +221,11 @@ class CheckReadingsTest {
         assertFinds("^2.*absent=r:B .violated", rows.formatted("B"), null);
         assertFinds("^0", rows.formatted("A"), null);
     }
+
+    @Test
+    void aFieldThatOneProcessAlternatesDoesNotFollowIt() throws IOException {
+        String first =
+                "[0 write 1 1//,'i':'b'][0 read null 1//,'i':'b'][0 read null null//,'i':'c'][0 read null 1//,'i':'b']";
+        assertFinds("^2.*\"i\" the key", first + "[1 read null null//,'i':'a']", null);
+    }
 }

@@ -129,7 +129,7 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
         return at(op).isEmpty() && !(isUnused && history.outcome(op) == Outcome.OK);
     }
 
-    /** Returns whether each process keeps to one content, or each content to one process. */
+    /** Returns whether each process keeps to one content, or each content to one process that never returns to it. */
     boolean followsProcess(History history) {
         Map<Integer, String> contents = new HashMap<>();
         Map<String, Integer> users = new HashMap<>();
@@ -141,8 +141,10 @@ record FieldWords(String name, boolean isUnused, IntFunction<@Nullable String> w
             }
             String content = at(op);
             int process = history.process(op);
-            isByProcess &= content.equals(contents.computeIfAbsent(process, first -> content));
-            isByContent &= process == users.computeIfAbsent(content, first -> process);
+            String previous = contents.put(process, content);
+            Integer user = users.putIfAbsent(content, process);
+            isByProcess &= previous == null || previous.equals(content);
+            isByContent &= user == null || (user == process && content.equals(previous));
         }
         // If most operations have a process of their own, that says nothing.
         return contents.size() > 1 && (isByContent || (isByProcess && 2 * contents.size() <= history.size() + 1));
