@@ -10,6 +10,7 @@ import dev.minos.fault.internal.namespace.NamespaceTestbed;
 import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.internal.support.Waiting;
 import dev.minos.scenario.internal.record.MaskedFiles;
+import dev.minos.system.internal.host.LocalHosts;
 import dev.minos.system.internal.spi.Secrets;
 import dev.minos.testbed.minos.Build;
 import java.io.Closeable;
@@ -119,6 +120,7 @@ public final class SecretGuard {
             }
             List<String> told = new ArrayList<>();
             masked.maskAll(directory, told::add);
+            LocalHosts.deleteConfigurations(directory, told::add);
             if (!told.isEmpty()) {
                 Files.write(directory.resolve("masked.txt"), told, CREATE, APPEND);
             }

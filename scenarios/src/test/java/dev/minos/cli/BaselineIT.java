@@ -14,14 +14,16 @@ final class BaselineIT {
     void aValueThatNoClientWroteFailsTheRun(@TempDir Path directory) throws Exception {
         ScriptedStore store = new ScriptedStore(directory);
         store.write("""
-                honest, reads = respond, []
+                honest = respond
                 def respond(handler, status, body):
-                    reads.extend([handler.path] * (status == 404))
-                    is_first = status == 404 and len(reads) == 1 and not restarted
-                    honest(handler, *((200, b'junk') if is_first else (status, body)))""", "");
+                    is_measured = status == 404 and 'baseline' in handler.path
+                    honest(handler, *((200, b'junk') if is_measured else (status, body)))""", "");
 
         String said = store.minos(1, store.run());
 
-        assertTrue(said.contains("returned \"junk\" for a key that was never written"), said);
+        String wrong = "returned \"junk\" for a key that was never written";
+        assertTrue(said.contains(wrong), said);
+        String probed = store.minos(0, "probe" + store.system());
+        assertTrue(probed.contains(wrong) && probed.contains("1 warning"), probed);
     }
 }

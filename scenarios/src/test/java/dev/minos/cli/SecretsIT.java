@@ -117,7 +117,7 @@ final class SecretsIT {
         store.write(
                 "for name in 'own.txt', data + '/users': open(name, 'w').write(os.environ['A'])",
                 "network: " + network
-                        + "\nenvironment: {A: '{secret:MY_LOGIN}'}\nfiles: {data/a.conf: '{secret:MY_LOGIN}'}\n");
+                        + "\nenvironment: {A: '{secret:MY_LOGIN}'}\nfiles: {data/a.conf: '{secret:MY_LOGIN}', b.conf: '{secret:MY_LOGIN}'}\n");
         String line = command.equals("run") ? store.run() + " --time 60s" : store.search();
         Map<String, String> variables = Map.of("MY_LOGIN", SECRET);
 

@@ -14,6 +14,7 @@ import dev.minos.scenario.internal.describe.Plural;
 import dev.minos.scenario.internal.judge.failure.CrashScan;
 import dev.minos.scenario.internal.record.Note;
 import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.record.baseline.Baseline;
 import dev.minos.scenario.internal.record.baseline.BaselineMeter;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
@@ -114,10 +115,16 @@ public final class ProbeCommand implements Callable<Integer> {
         }
         RunDirectory directory = new RunDirectory(Files.createTempDirectory(Files.createDirectories(out), "probe-"));
         try (Closeable masking = Masking.of(
-                        place.store().secrets(),
-                        directory.path(),
-                        spec.commandLine().getOut()::println);
-                SystemUnderTest system = place.make(healthy, directory, 1, Links.AS_NEEDED)) {
+                place.store().secrets(), directory.path(), spec.commandLine().getOut()::println)) {
+            probe(place, healthy, faults, directory);
+            Trees.remove(directory.path());
+        }
+        return ExitCode.AS_EXPECTED;
+    }
+
+    private void probe(Place place, Scenario healthy, FaultProbe faults, RunDirectory directory)
+            throws IOException, InterruptedException {
+        try (SystemUnderTest system = place.make(healthy, directory, 1, Links.AS_NEEDED)) {
             probe(system, healthy.workload(), directory);
             if (!faults.isEmpty()) {
                 faults.list();
@@ -134,8 +141,6 @@ public final class ProbeCommand implements Callable<Integer> {
             }
             throw e;
         }
-        Trees.remove(directory.path());
-        return ExitCode.AS_EXPECTED;
     }
 
     private int nodes(Place place) {
@@ -176,7 +181,11 @@ public final class ProbeCommand implements Callable<Integer> {
         }
         terminal.println();
         try (BaselineMeter meter = new BaselineMeter(system, workload, () -> false)) {
-            meter.measure(null).lines(system.members()).forEach(terminal::println);
+            Baseline baseline = meter.measure(null);
+            baseline.lines(system.members()).forEach(terminal::println);
+            if (baseline.wrongRead() != null) {
+                printer.warned(baseline.wrongRead() + ", which fails a run");
+            }
             meter.deleteKeys();
         }
         requireNoCrash(system, directory);

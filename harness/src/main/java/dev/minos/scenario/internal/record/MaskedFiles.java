@@ -14,10 +14,12 @@ import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Scanner;
@@ -70,10 +72,10 @@ public record MaskedFiles(Secrets secrets) {
                         .forEach(file -> visit(path.resolve(file.substring("data/".length())), true, unmaskable, told));
                 unmaskable.addAll(withSecrets(path));
             } else if (Files.isDirectory(path, NOFOLLOW_LINKS)) {
-                boolean isHome =
-                        path.resolveSibling("").endsWith("nodes") && !Files.exists(path.resolve("scenario.yaml"));
+                // A scenario of a suite may be called "nodes" too.
+                boolean hasHomes = name.equals("nodes") && !Files.exists(path.resolve("scenario.yaml"));
                 try (Stream<Path> children = Files.list(path)) {
-                    children.toList().forEach(child -> visit(child, isOfNode || isHome, unmaskable, told));
+                    children.toList().forEach(child -> visit(child, isOfNode || hasHomes, unmaskable, told));
                 }
             }
         } catch (IOException | UncheckedIOException e) {
@@ -161,9 +163,8 @@ public record MaskedFiles(Secrets secrets) {
             String chunk = chunk(file, position);
             String blanked = secrets.blanked(chunk);
             if (!blanked.equals(chunk)) {
-                try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
-                    out.seek(position);
-                    out.write(blanked.getBytes(ISO_8859_1));
+                try (FileChannel out = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                    Channels.newOutputStream(out.position(position)).write(blanked.getBytes(ISO_8859_1));
                 }
             }
         }

@@ -11,6 +11,7 @@ import dev.minos.fault.internal.process.LocalClock;
 import dev.minos.fault.internal.process.SharedMemory;
 import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -21,10 +22,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** This machine; with a network of packets each node has a loopback of its own. */
 public final class LocalHosts implements NodeHosts {
+    /** The start of the name of a temporary directory that holds one file of a configuration. */
+    private static final String HIDDEN = "minos-config-";
+
     /** The entry of a node's directory in which its simulated disk keeps the durable data. */
     public static final String DISK = "disk";
 
@@ -130,13 +135,32 @@ public final class LocalHosts implements NodeHosts {
             Files.writeString(file, text);
             return;
         }
-        Path hidden = Files.createTempDirectory("minos-config-");
+        Path hidden = Files.createTempDirectory(HIDDEN);
         guard.removeAtEnd(hidden);
         Files.setPosixFilePermissions(hidden, PosixFilePermissions.fromString("rwx--x--x"));
         Path target = Files.writeString(hidden.resolve(UUID.randomUUID() + "-" + file.getFileName()), text);
         Files.deleteIfExists(file);
         Files.createSymbolicLink(file, target);
         maskedFiles.put(file, masked);
+    }
+
+    /**
+     * Deletes the temporary files to which the configurations of dead nodes link. Inside namespaces, the guard is killed
+     * with the testbed, and cannot do that.
+     */
+    public static void deleteConfigurations(Path runs, Consumer<String> told) {
+        try (Stream<Path> links = Files.find(runs, Integer.MAX_VALUE, (path, kind) -> kind.isSymbolicLink())) {
+            for (Path link : links.toList()) {
+                Path target = Files.readSymbolicLink(link);
+                Path hidden = target.resolveSibling("");
+                if (String.valueOf(hidden.getFileName()).startsWith(HIDDEN)) {
+                    Files.deleteIfExists(target);
+                    Files.deleteIfExists(hidden);
+                }
+            }
+        } catch (IOException | UncheckedIOException e) {
+            told.accept("warning: links in " + runs + " may still lead to secrets: " + e.getMessage());
+        }
     }
 
     @Override

@@ -83,4 +83,27 @@ final class MaskedFilesTest {
 
         assertEquals("{\"error\":\"bad ***\"}\n{\"error\":\"bad ***", Files.readString(history));
     }
+
+    @Test
+    void aNodesFileIsMaskedWhateverItsName(@TempDir Path run) throws Exception {
+        Path home = Files.createDirectories(run.resolve("nodes/n1"));
+        String script =
+                "for name in scenario.yaml run.json \"$(printf 'bad\\377')\"; do printf sesame-42 >\"$name\"; done";
+        assertEquals(
+                0,
+                new ProcessBuilder("sh", "-c", script)
+                        .directory(home.toFile())
+                        .start()
+                        .waitFor());
+
+        new MaskedFiles(new Secrets(Stream.of("sesame-42"), List.of())).maskAll(run, Assertions::fail);
+
+        try (Stream<Path> files = Files.list(home)) {
+            List<Path> all = files.toList();
+            assertEquals(3, all.size(), all::toString);
+            for (Path file : all) {
+                assertEquals("*********", Files.readString(file), file::toString);
+            }
+        }
+    }
 }
