@@ -6,7 +6,8 @@ name: patroni
 max-value: 1000MiB
 description: PostgreSQL under Patroni, which holds the primary's lease in etcd; reads go to the primary or to the client's own node.
 # The lease needs a majority of etcd. Only in synchronous mode does a commit survive a failover (manual, "Replication modes").
-promises: {serves: majority, survives: [crash, power-failure]}
+# A failover waits for the leader's key to expire, which takes up to 20 s.
+promises: {serves: majority, survives: [crash, power-failure], recover-within: 45s}
 driver: jdbc
 compose: {store: patroni, port: 5432}
 # Members announce their addresses, so links are cut in network namespaces.

@@ -66,9 +66,9 @@ public interface Disk extends AutoCloseable {
         return null;
     }
 
-    /** Returns whether a node's sync(2) and syncfs(2) make its data durable. */
-    default boolean seesSyncCalls() {
-        return false;
+    /** Returns why a node's sync(2) and syncfs(2) do not make its data durable, as a clause; null if they do. */
+    default @Nullable String syncObstacle() {
+        return "Minos intercepts them only on its own machine";
     }
 
     /** Returns the calls that have failed only because this disk lacks them, separated by commas; empty if none has. */

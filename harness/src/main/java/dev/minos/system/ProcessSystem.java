@@ -7,6 +7,7 @@ import dev.minos.fault.LocalProcess;
 import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.internal.language.DiskTrouble;
+import dev.minos.fault.internal.process.SharedMemory;
 import dev.minos.fault.internal.support.InParallel;
 import dev.minos.system.internal.host.LocalHosts;
 import dev.minos.system.internal.host.LoggedErrors;
@@ -95,6 +96,11 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
         NodeProcess made = process.apply(this::ended);
         made.lives().joinsWhile(() -> isJoining(node));
         processes.put(node, made);
+    }
+
+    /** Returns the namespaces of the nodes' shared memory, or null if they use the machine's. This method is not API. */
+    public final @Nullable SharedMemory sharedMemory() {
+        return wiring.sharedMemory();
     }
 
     /** Returns a process with a node's directory, log, network and clock, not started yet. */

@@ -19,10 +19,12 @@ import dev.minos.report.internal.section.RunOverview;
 import dev.minos.report.internal.section.RunSection;
 import dev.minos.report.internal.section.StorySection;
 import dev.minos.report.internal.timeline.TimelineSection;
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.explain.Story;
 import dev.minos.scenario.internal.judge.failure.FailureKind;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.judge.stored.RunInfo;
+import dev.minos.scenario.internal.judge.stored.Standing;
 import dev.minos.scenario.internal.record.RunFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,6 +60,7 @@ public final class ReportPage {
     private final StringBuilder data = new StringBuilder("{");
     private int timelineBytesLeft = TimelineSection.ROOM_BYTES;
     private boolean hasMessages;
+    private Conclusion outcome = Conclusion.UNKNOWN;
     private Markup nodes = Markup.NONE;
 
     private ReportPage(Path directory, Run.Source source) {
@@ -71,7 +74,7 @@ public final class ReportPage {
      * @throws IOException when a file of the run cannot be read, named with its line, or the page cannot be written
      */
     public static Path write(Path runOrSuiteDirectory) throws IOException {
-        return write(runOrSuiteDirectory, Run.Source.STORED);
+        return write(runOrSuiteDirectory, Run.Source.STORED).file();
     }
 
     /**
@@ -79,6 +82,14 @@ public final class ReportPage {
      * {@code verdict.json}.
      */
     public static Path recheckAndWrite(Path runOrSuiteDirectory) throws IOException {
+        return recheck(runOrSuiteDirectory).file();
+    }
+
+    /** A page that was written, and the outcome that it shows. This type is not API. */
+    public record Written(Path file, Conclusion outcome) {}
+
+    /** Writes the page like {@link #recheckAndWrite}. This method is not API. */
+    public static Written recheck(Path runOrSuiteDirectory) throws IOException {
         return write(runOrSuiteDirectory, Run.Source.RECHECK);
     }
 
@@ -111,12 +122,14 @@ public final class ReportPage {
         return new ReportPage(runOrSuiteDirectory.toRealPath(), Run.Source.STORED).html();
     }
 
-    private static Path write(Path runOrSuiteDirectory, Run.Source source) throws IOException {
-        Path directory = runOrSuiteDirectory.toRealPath();
-        return Page.write(directory.resolve(FILE), new ReportPage(directory, source).html());
+    private static Written write(Path runOrSuiteDirectory, Run.Source source) throws IOException {
+        ReportPage page = new ReportPage(runOrSuiteDirectory.toRealPath(), source);
+        Path file = Page.write(page.directory.resolve(FILE), page.html());
+        return new Written(file, page.outcome);
     }
 
     private String html() throws IOException {
+        Standing standing = Standing.of(directory);
         List<Path> runs = RunDirectories.runsOf(directory);
         if (runs.isEmpty()) {
             throw new IOException(directory + ": neither a run (it has no run.json) nor a suite of runs");
@@ -124,7 +137,8 @@ public final class ReportPage {
         for (Path run : runs) {
             add(run, runs.size());
         }
-        Summary summary = new Summary(rows);
+        Summary summary = new Summary(rows, standing);
+        outcome = summary.outcome();
         ScenarioIndex index = new ScenarioIndex(rows);
         boolean isSuite = runs.size() > 1;
         RunInfo first = rows.get(0).info();
@@ -145,7 +159,7 @@ public final class ReportPage {
                 Markup.when(isSuite, Markup.of("{}{}", top.markup(), index.matrix())),
                 skipped(),
                 sections);
-        String title = Formats.outcome(summary.outcome()) + ": " + Formats.visible(name, 80) + " – Minos";
+        String title = standing.word(outcome) + ": " + Formats.visible(name, 80) + " – Minos";
         String json = data.append('}').toString();
         return hasMessages ? Page.report(title, main, json, MessagesSection.SCRIPT) : Page.report(title, main, json);
     }

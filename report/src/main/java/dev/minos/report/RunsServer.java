@@ -10,7 +10,7 @@ import dev.minos.report.internal.server.ListedSearch;
 import dev.minos.report.internal.server.Loopback;
 import dev.minos.report.internal.server.RunsIndex;
 import dev.minos.report.internal.server.RunsPage;
-import dev.minos.scenario.internal.record.RunFiles;
+import dev.minos.scenario.internal.judge.stored.Standing;
 import io.undertow.Undertow;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.handlers.BlockingHandler;
@@ -25,8 +25,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -47,11 +45,6 @@ import org.jspecify.annotations.Nullable;
 public final class RunsServer implements AutoCloseable {
     private static final Set<String> PAGES = Set.of(ReportPage.FILE, ComparisonPage.FILE, MessagesSection.FILE);
     private static final String ZIP = ".zip";
-    /**
-     * How long after its last write a run without a verdict counts as in progress. Checking it takes up to a minute for
-     * each mode.
-     */
-    private static final Duration STILL_WRITTEN = Duration.ofMinutes(5);
 
     private final Path root;
     private final Function<Path, Optional<ListedSearch>> searches;
@@ -139,7 +132,7 @@ public final class RunsServer implements AutoCloseable {
     private void run(HttpServerExchange exchange, String path) throws IOException {
         if (path.endsWith("/" + ReportPage.FILE)) {
             Path directory = inside(path.substring(0, path.length() - ReportPage.FILE.length() - 1));
-            if (isWritten(directory)) {
+            if (!standing(directory).hasEnded()) {
                 Loopback.sendHtml(exchange, html(directory));
                 return;
             }
@@ -277,11 +270,8 @@ public final class RunsServer implements AutoCloseable {
         Path parent = Objects.requireNonNull(directory.getParent());
         // Later runs of a suite or a search may use the cluster in this directory.
         boolean isPart = searches.apply(parent).isPresent() || RunDirectories.isSuite(parent);
-        if (isWritten(directory) || (isPart && isWritten(parent))) {
-            Loopback.send(
-                    exchange,
-                    409,
-                    "The run, its suite or its search is in progress, or ended without a verdict in the last five minutes.");
+        if (isRunning(directory) || (isPart && isRunning(parent))) {
+            Loopback.send(exchange, 409, "The run, its suite or its search is still running.");
             return;
         }
         // If deleting fails halfway, the rest must not pass for a run.
@@ -307,22 +297,17 @@ public final class RunsServer implements AutoCloseable {
         return value == null ? null : value.getValue();
     }
 
-    /** Returns whether the search, run or suite in this directory is still in progress. */
-    private boolean isWritten(Path directory) throws IOException {
+    private boolean isRunning(Path directory) {
+        try {
+            return standing(directory).state() == Standing.State.RUNNING;
+        } catch (IOException damaged) {
+            // A running command replaces its files atomically, so none is writing these.
+            return false;
+        }
+    }
+
+    private Standing standing(Path directory) throws IOException {
         Optional<ListedSearch> search = searches.apply(directory);
-        if (search.isPresent()) {
-            return search.get().isRunning();
-        }
-        long since = Instant.now().minus(STILL_WRITTEN).toEpochMilli();
-        Path suite = directory.resolve("suite.json");
-        if (suite.toFile().lastModified() > since
-                && !RunFiles.object(suite).path("finished").asBoolean(true)) {
-            return true;
-        }
-        try (Stream<Path> runs = RunDirectories.isSuite(directory) ? Files.list(directory) : Stream.of(directory)) {
-            return runs.filter(run -> !Files.exists(run.resolve("verdict.json")))
-                    .flatMap(run -> Stream.of(run.resolve("run.json"), run.resolve("history.jsonl")))
-                    .anyMatch(file -> file.toFile().lastModified() > since);
-        }
+        return search.isPresent() ? search.get().standing() : Standing.of(directory);
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.scenario.Cause;
+import dev.minos.scenario.internal.record.DirectoryLock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -262,8 +263,11 @@ class RunsServerTest {
 
     @Test
     void aRunThatGoesOnIsNotDeleted() throws Exception {
-        Fixtures.empty(root.resolve("killed/20261123T160000-4"));
-        assertEquals(409, delete("killed/20261123T160000-4", token()).statusCode());
+        Path run = Fixtures.empty(root.resolve("killed/20261123T160000-4"));
+        try (DirectoryLock running = DirectoryLock.take(run)) {
+            assertEquals(409, delete("killed/20261123T160000-4", token()).statusCode());
+        }
+        assertEquals(303, delete("killed/20261123T160000-4", token()).statusCode());
     }
 
     /** Its directory may hold the cluster that the next scenario uses. */
@@ -272,9 +276,10 @@ class RunsServerTest {
         Path suite = Files.createDirectories(root.resolve("quick/20261123T180000-6"));
         Files.writeString(suite.resolve("suite.json"), "{\"suite\":\"quick\",\"finished\":false}");
         Files.writeString(Files.createDirectory(suite.resolve("first")).resolve("verdict.json"), "{}");
-        assertEquals(409, delete("quick/20261123T180000-6/first", token()).statusCode());
+        try (DirectoryLock running = DirectoryLock.take(suite)) {
+            assertEquals(409, delete("quick/20261123T180000-6/first", token()).statusCode());
+        }
 
-        Files.writeString(suite.resolve("suite.json"), "{\"suite\":\"quick\",\"finished\":true}");
         assertEquals(303, delete("quick/20261123T180000-6/first", token()).statusCode());
     }
 

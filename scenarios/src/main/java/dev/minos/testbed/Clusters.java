@@ -33,6 +33,7 @@ public final class Clusters implements Systems {
     private final long seed;
     private final Links links;
     private final DiskExperiment experiment = new DiskExperiment(this::cluster);
+    private final StallExperiment stalls = new StallExperiment();
 
     @SuppressWarnings("ThreadLocalUsage") // a command has one instance
     private final ThreadLocal<RunDirectory> home = new ThreadLocal<>();
@@ -78,13 +79,19 @@ public final class Clusters implements Systems {
     @Override
     public @Nullable String diskDoubt(Scenario scenario, Path directory, BooleanSupplier stopped)
             throws IOException, InterruptedException {
-        if (place.isLocal()) {
-            return experiment.doubt(scenario, new RunDirectory(directory.resolve("disks")), stopped);
+        if (place.store() instanceof Store.Minos) {
+            return null;
         }
-        return place.store() instanceof Store.Minos
-                ? null
+        return place.isLocal()
+                ? experiment.doubt(scenario, new RunDirectory(directory.resolve("disks")), stopped)
                 : "only on this machine can Minos find out whether the store keeps data outside {data}, where disk faults"
                         + " cannot reach it; run the scenario without --hosts";
+    }
+
+    @Override
+    public @Nullable String stallDoubt(RunDirectory run, BooleanSupplier stopped) throws IOException {
+        // Minos' own nodes detect a dead peer by heartbeats, which proxies do not distort.
+        return place.isLocal() && !(place.store() instanceof Store.Minos) ? stalls.doubt(run, stopped) : null;
     }
 
     @Override

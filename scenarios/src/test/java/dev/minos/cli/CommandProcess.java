@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +29,14 @@ final class CommandProcess implements AutoCloseable {
     }
 
     static CommandProcess start(Path directory, Map<String, String> environment, String... words) throws IOException {
-        List<String> command = JvmUnderTest.java();
+        return start(directory, List.of(), environment, words);
+    }
+
+    /** @param wrapper a program that runs the command which follows it */
+    static CommandProcess start(Path directory, List<String> wrapper, Map<String, String> environment, String... words)
+            throws IOException {
+        List<String> command = new ArrayList<>(wrapper);
+        command.addAll(JvmUnderTest.java());
         command.add(Main.class.getName());
         command.addAll(List.of(words));
         Path output = directory.resolve("output");

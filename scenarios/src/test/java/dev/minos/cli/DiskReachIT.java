@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
@@ -25,6 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class DiskReachIT {
     @TempDir
     private Path directory = Path.of("");
+
+    private List<String> wrapper = List.of();
 
     @ParameterizedTest
     @TakesLong
@@ -92,6 +95,24 @@ final class DiskReachIT {
                         .count());
     }
 
+    /** Linux allows one seccomp listener, so Minos then forbids writes outside. */
+    @ParameterizedTest
+    @TakesLong
+    @CsvSource({"uncounted, 0, expected", "uncounted+elsewhere+index, 2, listener", "uncounted+blobs, 2, listener"})
+    void theExperimentAlsoWorksBelowAnotherSeccompListener(String habits, int code, String text) throws Exception {
+        assumeTrue(System.getProperty("os.arch").equals("amd64"), "the filter is for x86-64");
+        wrapper = List.of("python3", "-c", """
+                import ctypes, struct, subprocess, sys
+                allow = ctypes.create_string_buffer(struct.pack("HBBI", 6, 0, 0, 0x7FFF0000))
+                libc = ctypes.CDLL(None)
+                libc.prctl(38, 1, 0, 0, 0)
+                assert libc.syscall(317, 1, 8, struct.pack("HP", 1, ctypes.addressof(allow))) >= 0
+                sys.exit(subprocess.call(sys.argv[1:]))
+                """);
+        String output = run(habits, code, "outage");
+        assertTrue(output.contains(text), output);
+    }
+
     private String run(String habits, int code, String... scenarios) throws Exception {
         assumeTrue(VolatileDisk.obstacle() == null, VolatileDisk::obstacle);
         assumeTrue(Tools.find("python3").isPresent(), "python3 is missing");
@@ -122,7 +143,7 @@ final class DiskReachIT {
                     expect: {consistent: linearizable}
                     """.formatted(name)));
         }
-        try (CommandProcess run = CommandProcess.start(directory, words.toArray(String[]::new))) {
+        try (CommandProcess run = CommandProcess.start(directory, wrapper, Map.of(), words.toArray(String[]::new))) {
             assertEquals(code, run.exitCode(), run.output());
             return run.output().replaceAll("\\s+", " ");
         }

@@ -23,7 +23,8 @@ def lines(path):
     return open(path).read().splitlines() if os.path.exists(path) else []
 
 
-append(elsewhere + '/starts', 'start')
+if 'uncounted' not in habits:
+    append(elsewhere + '/starts', 'start')
 if 'founds-once' in habits and lines(data + '/id') and len(lines(elsewhere + '/starts')) > 3:
     sys.exit('an operator must restart this cluster')
 log = elsewhere + '/log' if 'elsewhere' in habits else 'log' if 'home' in habits else data + '/log'

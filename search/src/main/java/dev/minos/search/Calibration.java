@@ -14,6 +14,7 @@ import dev.minos.search.generate.Strategy;
 import dev.minos.search.strategy.Measurements;
 import dev.minos.search.strategy.PlannedEpisode;
 import dev.minos.search.strategy.TimeoutTrial;
+import dev.minos.system.internal.spi.TraitNames;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -72,20 +73,12 @@ final class Calibration {
         return trial.isDue(context);
     }
 
-    /** Returns whether the failover time of the profile holds for this cluster. */
-    boolean holdsFor(ClusterUse use, DrawContext shipped) {
-        // Only a reported leader was surely removed, so any episode shows its failover.
-        boolean isShown = scope.needsFailover() && profile.knowsFailover();
-        return use.timeout == profile.timeout() && (use.timeout > 0 || isShown || !probe.isPending(shipped));
-    }
-
-    /** A store whose failover time is unknown has stalled only after most of the longest one. */
-    Patience patience(Handling handling, boolean isMeasured) {
+    Patience patience(Handling handling) {
         boolean isProbe = handling.measures() == Handling.Measures.FAILOVER;
-        boolean knowsFailover = (isMeasured && !isProbe) || handling.measures() == Handling.Measures.TIMEOUT;
+        Duration promised = TraitNames.recoverWithin(system.capabilities());
         return new Patience(
                 Math.max(profile.clientTimeout(), probe.clientTimeout(isProbe)),
-                knowsFailover ? 0 : probe.longest * 3 / 4);
+                promised == null ? 0 : promised.toMillis());
     }
 
     void started(ClusterUse use, StoreProfile.Start start) {

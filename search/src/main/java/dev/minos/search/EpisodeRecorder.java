@@ -1,9 +1,9 @@
 package dev.minos.search;
 
 import dev.minos.scenario.Cause;
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.execute.WarmCluster;
-import dev.minos.scenario.internal.record.Note.Effect;
 import dev.minos.scenario.internal.record.timeline.RunEvents;
 import dev.minos.search.finding.Entry;
 import dev.minos.search.finding.EpisodeResult;
@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Writes the episodes and findings of a search to its directory, and replays the findings. It is thread-safe. */
 final class EpisodeRecorder {
@@ -34,7 +35,7 @@ final class EpisodeRecorder {
     private final SearchDirectory directory;
     private final Search.Listener listener;
     private final Episodes episodes;
-    private final JobLimit limit;
+
     private final Engine engine;
     private final Findings findings;
     private final Replays replays;
@@ -54,15 +55,14 @@ final class EpisodeRecorder {
     /** The destinations of a search's results. */
     record Output(SearchDirectory directory, Search.Listener listener, Findings findings) {}
 
-    EpisodeRecorder(
-            Search.Settings settings, Scope scope, Output output, Episodes episodes, JobLimit limit, Engine engine) {
+    EpisodeRecorder(Search.Settings settings, Scope scope, Output output, Episodes episodes, Engine engine) {
         this.settings = settings;
         this.scope = scope;
         this.directory = output.directory();
         this.listener = output.listener();
         this.findings = output.findings();
         this.episodes = episodes;
-        this.limit = limit;
+
         this.engine = engine;
         replays = new Replays(
                 new Replays.Settings(settings.time(), settings.replays(), settings.stopsAtFinding()), findings);
@@ -95,7 +95,6 @@ final class EpisodeRecorder {
         if (isSatisfied() || result.cause() == Cause.INTERRUPTED) {
             return List.of();
         }
-        Path run = result.directory();
 
         // The first phase is the start of the cluster.
         Map<String, Long> phases = warm.phaseMillis();
@@ -116,10 +115,13 @@ final class EpisodeRecorder {
             List<String> names =
                     episodes.regressions.retriedBy(next, events.strikes().size());
             record(judged.entry(episodes.profile(), finished, gap, List.of(), names, time));
-            suspects.consider(result.verdict().notes().clauses(Effect.UNTESTED), run, directory.kept(next.number()));
+            if (result.conclusion() != Conclusion.EXPECTED) {
+                keepUndecided(result, directory.kept(next.number()));
+            }
             return List.of();
         }
-        List<Found> found = findings.add(judged, triage, engine.elapsed(), replays.forKnown(engine.left()));
+        List<Found> found = findings.add(
+                judged, triage, new Findings.Moment(engine.elapsed(), use.jobs), replays.forKnown(engine.left()));
         // A failure may end an episode before its last fault.
         List<String> retried = episodes.regressions.retriedBy(next, Integer.MAX_VALUE);
         record(judged.entry(episodes.profile(), finished, gap, found, retried, time));
@@ -133,6 +135,13 @@ final class EpisodeRecorder {
         return found.stream().filter(Found::needsReplays).toList();
     }
 
+    private void keepUndecided(RunResult result, Path target) throws IOException {
+        Optional<Entry.Undecided> kept = suspects.keep(result.sentence(), result.directory(), target);
+        if (kept.isPresent()) {
+            directory.add(Entry.of(kept.get()));
+        }
+    }
+
     private void announce(WarmCluster warm, Entry.Finding finding) throws IOException {
         listener.found(finding, directory.own().newFindings().indexOf(finding) + 1);
         directory.writePage();
@@ -144,8 +153,7 @@ final class EpisodeRecorder {
     void reproduce(WarmCluster warm, Found found) throws IOException, InterruptedException {
         Replays.Time allowed =
                 found.isNew() ? replays.forNew(engine.left(), episodes.profile()) : replays.forKnown(engine.left());
-        warm.discard();
-        Entry.Finding replayed = replays.run(found, scope.faultNames().contains("slow"), allowed, limit.allowed());
+        Entry.Finding replayed = replays.run(found, scope.faultNames().contains("slow"), allowed);
         synchronized (this) {
             Entry.Finding recorded = findings.record(replayed);
             if (!found.isNew() && directory.own().newFindings().contains(recorded)) {
@@ -164,10 +172,6 @@ final class EpisodeRecorder {
         for (Entry entry : episodes.recorded(episode)) {
             directory.add(entry);
         }
-    }
-
-    List<String> suspects() {
-        return suspects.lines();
     }
 
     void interrupt() {

@@ -132,12 +132,11 @@ final class Episodes {
             return PlannedEpisode.repeating(number, regressions.waiting.remove(0));
         }
         hasRandomFaults |= !author.goesFirst();
-        // The failover is measured on shared clusters, and a single node has none.
-        boolean isMeasured = use.owner == null ? calibration.holdsFor(use, shipped) : use.isOfOneNode();
+
         for (int attempt = 1; ; attempt++) {
             Generator.Episode drawn = generator.draw(number, context.cluster(), profile(), author::draw);
             try {
-                return fit(author, drawn, context, isMeasured, use.jobs);
+                return fit(author, drawn, context, use.jobs);
             } catch (SearchedSystem.UnfitException e) {
                 author.dropped(drawn.draft());
                 if (use.owner != null) {
@@ -164,10 +163,9 @@ final class Episodes {
         return one -> one.goesFirst() || scheduler.isUrgent(one, context, use.episodes);
     }
 
-    private PlannedEpisode fit(
-            Strategy author, Generator.Episode drawn, DrawContext context, boolean isMeasured, int jobs) {
+    private PlannedEpisode fit(Strategy author, Generator.Episode drawn, DrawContext context, int jobs) {
         Handling handling = drawn.draft().handling();
-        Calibration.Patience patience = calibration.patience(handling, isMeasured);
+        Calibration.Patience patience = calibration.patience(handling);
         List<Fault> expected = new ArrayList<>();
         context.faults(fault -> !fault.needs().isEmpty()).forEach(fault -> expected.add(fault.sample("n1", "n1")));
         List<Scenario> parts = new ArrayList<>();

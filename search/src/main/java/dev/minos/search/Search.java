@@ -34,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -66,6 +67,7 @@ public final class Search {
 
     private final EpisodeRecorder recorder;
     private final Engine engine = new Engine();
+    private final Turns turns = new Turns();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final AtomicBoolean knowsValues = new AtomicBoolean();
 
@@ -129,7 +131,7 @@ public final class Search {
         mostAtOnce = settings.jobs();
         this.system = system;
         EpisodeRecorder.Output output = new EpisodeRecorder.Output(directory, listener, findings);
-        recorder = new EpisodeRecorder(settings, scope, output, episodes, limit, engine);
+        recorder = new EpisodeRecorder(settings, scope, output, episodes, engine);
     }
 
     /** What the recorder and the jobs see of this search. */
@@ -163,13 +165,17 @@ public final class Search {
 
         @Override
         public void work(Job job) {
+            turns.enter();
             try (job.warm) {
                 while (job.index < limit.allowed() && !job.isReplaced && !isOver()) {
                     episode(job);
+                    giveWay(job);
                 }
             } catch (IOException | InterruptedException | RuntimeException | Error e) {
                 failure.compareAndSet(null, e);
                 interrupt();
+            } finally {
+                turns.leave();
             }
         }
 
@@ -192,9 +198,14 @@ public final class Search {
                 }
                 jobs.removeIf(job -> !job.thread.isAlive());
                 MachineUse machine = MachineUse.sample();
-                jobs.forEach(job -> replaceIfWaiting(job, machine));
-                admit(allowedJobs(machine));
-                jobs.stream().findFirst().ifPresent(job -> recorder.showProgress(job.activity()));
+                // Processors that are idle during a replay are no room for further jobs.
+                if (!turns.isWanted()) {
+                    jobs.forEach(job -> replaceIfWaiting(job, machine));
+                    admit(allowedJobs(machine));
+                }
+                jobs.stream()
+                        .max(Comparator.comparing(job -> job.isReplaying))
+                        .ifPresent(job -> recorder.showProgress(job.activity()));
             }
         } catch (InterruptedException | RuntimeException e) {
             interrupt();
@@ -268,6 +279,15 @@ public final class Search {
         return left.isNegative() || left.plus(OVERTIME_OF_CHECKS).compareTo(recorder.longestCheck()) < 0;
     }
 
+    /** Stops the job's cluster, and waits, while another job replays a finding. */
+    private void giveWay(Job job) throws IOException {
+        if (turns.isWanted()) {
+            job.warm.discard();
+            turns.leave();
+            turns.enter();
+        }
+    }
+
     private void episode(Job job) throws IOException, InterruptedException {
         job.use.jobs = Math.max(1, placed().size());
         PlannedEpisode next = episodes.next(recorder.nextNumber(), job.use);
@@ -337,7 +357,9 @@ public final class Search {
 
         for (int i = 0; i < found.size() && settings.replays() > 0 && (i == 0 || !isOver()); i++) {
             job.isReplaying = true;
-            recorder.reproduce(job.warm, found.get(i));
+            Found one = found.get(i);
+            job.warm.discard();
+            turns.alone(() -> recorder.reproduce(job.warm, one));
             job.isReplaying = false;
         }
         return hasPassed;
@@ -398,10 +420,6 @@ public final class Search {
             rethrow(cause.getClass() == IOException.class ? new IOException(message, cause) : cause);
         }
         new RunDirectory(kept).forgetData();
-    }
-
-    public List<String> suspects() {
-        return recorder.suspects();
     }
 
     public void interrupt() {

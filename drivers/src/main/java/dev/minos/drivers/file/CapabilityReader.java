@@ -63,6 +63,7 @@ public final class CapabilityReader {
             capabilities.add(Capability.EXPIRES_BY_WALL_CLOCK);
         }
         PromiseReader.minTtl(file).map(TraitNames::minTtl).ifPresent(capabilities::add);
+        PromiseReader.recoverWithin(file).map(TraitNames::recoverWithin).ifPresent(capabilities::add);
         StoreTraits traits = new StoreTraits(capabilities, promises, driver.transactionClaims(), maxValue(file));
         if (file.has(KEY)) {
             List<String> names = file.texts(KEY);

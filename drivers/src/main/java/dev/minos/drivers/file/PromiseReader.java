@@ -20,6 +20,7 @@ public final class PromiseReader {
     private static final String SURVIVES = "survives";
     private static final String EXPIRES = "expires";
     private static final String MIN_TTL = "min-ttl";
+    private static final String RECOVER_WITHIN = "recover-within";
     private static final String WALL_CLOCK = "wall-clock";
     private static final List<String> CLOCKS = List.of("monotonic", WALL_CLOCK);
     private static final String LEADER = "leader";
@@ -33,7 +34,7 @@ public final class PromiseReader {
         if (!file.has(KEY)) {
             return new Promises(failsOver, Promises.A_MINORITY, Promises.DEFAULT.survives());
         }
-        YamlMap yaml = file.map(KEY).allowing(List.of(SERVES, TOLERATES, SURVIVES, EXPIRES, MIN_TTL));
+        YamlMap yaml = file.map(KEY).allowing(List.of(SERVES, TOLERATES, SURVIVES, EXPIRES, MIN_TTL, RECOVER_WITHIN));
         String serves = yaml.has(SERVES) ? yaml.text(SERVES) : failsOver ? Promises.MAJORITY : LEADER;
         if (!WITH.contains(serves)) {
             throw yaml.mistake(SERVES, "There is no promise 'serves: " + serves + "'." + Suggestion.of(serves, WITH));
@@ -66,6 +67,17 @@ public final class PromiseReader {
         return file.has(KEY) && file.map(KEY).has(MIN_TTL)
                 ? Optional.of(file.map(KEY).duration(MIN_TTL))
                 : Optional.empty();
+    }
+
+    static Optional<Duration> recoverWithin(YamlMap file) {
+        if (!file.has(KEY) || !file.map(KEY).has(RECOVER_WITHIN)) {
+            return Optional.empty();
+        }
+        Duration bound = file.map(KEY).duration(RECOVER_WITHIN);
+        if (bound.toMillis() < 1) {
+            throw file.map(KEY).mistake(RECOVER_WITHIN, "'" + RECOVER_WITHIN + "' must be positive, such as 45s.");
+        }
+        return Optional.of(bound);
     }
 
     static boolean expiresByWallClock(YamlMap file) {

@@ -78,7 +78,7 @@ final class ProcessConnector implements Connector {
         setup.finish();
     }
 
-    /** Without a status request, a node is ready when it serves a read in the weakest mode. */
+    /** Without a status request, a node is ready when it responds to a read, even with a refusal. */
     @Override
     public NodeStatus status(String node) throws IOException {
         if (driver.answersStatus()) {
@@ -95,8 +95,10 @@ final class ProcessConnector implements Connector {
         } else {
             malformed.remove(node);
         }
-        boolean serves = reading.reply().outcome() == Outcome.OK;
-        return new NodeStatus(node, "unknown", null, 0, 0, 0, serves);
+        // The program also responds with an error if it cannot connect.
+        boolean responds = reading.reply().outcome() == Outcome.OK
+                || (reading.rule() != null && Symptoms.accepts(nodes.address(node)));
+        return new NodeStatus(node, "unknown", null, 0, 0, 0, responds);
     }
 
     private JsonNode ask(String node, ObjectNode body) throws IOException {

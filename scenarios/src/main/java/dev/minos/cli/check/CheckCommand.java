@@ -20,7 +20,6 @@ import dev.minos.history.Format;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.scenario.internal.judge.mode.AnomalyText;
-import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -28,10 +27,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -273,13 +270,13 @@ public final class CheckCommand implements Callable<Integer> {
                 throw usage("--peer needs --bench.");
             }
             CheckSession.Output output = new CheckSession.Output(out, err, json, witness);
-            List<String> skipped = skipped(files);
+            List<String> skipped = StoredCommands.skipped(paths, files);
             CheckReport page = report == null ? null : new CheckReport(report, files, skipped);
             CheckSession session = new CheckSession(judge, output, page);
             int code = join
                     ? session.runJoined(
                             files.stream().map(Path::normalize).distinct().toList())
-                    : session.run(files);
+                    : session.run(files, StoredCommands.results(paths, files));
             skipped.forEach((json ? err : out)::println);
             left.removeAll(files);
             if (!left.isEmpty()) {
@@ -289,20 +286,6 @@ public final class CheckCommand implements Callable<Integer> {
             }
             return code;
         }
-    }
-
-    /** Returns a line for each scenario that was left out by a suite in or below the named directories. */
-    private List<String> skipped(List<Path> files) throws IOException {
-        Set<String> lines = new LinkedHashSet<>();
-        Set<Path> seen = new LinkedHashSet<>();
-        for (Path file : files) {
-            Path suite = file.getParent() == null ? null : file.getParent().getParent();
-            if (suite != null && seen.add(suite) && paths.stream().anyMatch(suite::startsWith)) {
-                RecordedRun.skippedIn(suite)
-                        .forEach(one -> lines.add(AnomalyText.plain(one.getKey() + " skipped: " + one.getValue())));
-            }
-        }
-        return List.copyOf(lines);
     }
 
     private int bench(HistoryJudge judge, List<Path> files, PrintWriter out) throws IOException {
@@ -399,6 +382,9 @@ public final class CheckCommand implements Callable<Integer> {
                 }
             } else if (!Files.exists(path)) {
                 throw usage("There is no file " + path + ".");
+            }
+            if (!join && bench == 0 && StoredCommands.isSearch(path)) {
+                continue;
             }
             List<Path> found = found(path);
             if (found.isEmpty()) {

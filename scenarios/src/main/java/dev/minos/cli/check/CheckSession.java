@@ -2,6 +2,7 @@ package dev.minos.cli.check;
 
 import dev.minos.cli.support.ExitCode;
 import dev.minos.history.HistoryFormatException;
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.judge.mode.AnomalyText;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,6 +19,10 @@ public record CheckSession(
 
     /** Returns the exit code. */
     public int run(List<Path> files) {
+        return run(files, List.of());
+    }
+
+    int run(List<Path> files, List<StoredCommands.Result> wholes) {
         List<Integer> codes = new ArrayList<>();
         SeparateFiles separate = new SeparateFiles(judge, files.size());
         try (Lookahead lookahead = new Lookahead(judge, files)) {
@@ -39,7 +44,17 @@ public record CheckSession(
             (output.json() ? output.err() : output.out())
                     .println("note: each file was checked separately; files of one run need --join");
         }
+        wholes.forEach(whole -> codes.add(show(whole)));
         return finish(codes);
+    }
+
+    private int show(StoredCommands.Result whole) {
+        String sentence = AnomalyText.plain(whole.sentence());
+        output.out().println(output.json() ? whole.json() : whole.directory() + ": " + sentence);
+        if (report != null && whole.outcome() != Conclusion.EXPECTED) {
+            report.addUnchecked(whole.directory(), sentence);
+        }
+        return whole.outcome().exitCode();
     }
 
     /** Checks the files as one history, and returns the exit code. */

@@ -142,7 +142,7 @@ public final class HistoryFiles {
      * too.
      */
     private void addRunsWithoutHistory(Path directory, List<Path> here) throws IOException {
-        if (here.isEmpty() && RecordedRun.hasVerdict(directory)) {
+        if (here.isEmpty() && RecordedRun.isOfRun(directory)) {
             found.add(directory.resolve(PREFERRED.get(0)));
         }
         for (Path run : RecordedRun.ofSuite(directory)) {

@@ -143,7 +143,7 @@ public record HistoryJudge(
     /** @param joined all files of the history if it is joined */
     JudgedHistory judge(Path content, Path file, List<Path> joined) throws IOException {
         Path directory = Objects.requireNonNullElse(file.getParent(), Path.of(""));
-        if (!Files.exists(content) && RecordedRun.hasVerdict(directory)) {
+        if (!Files.exists(content) && RecordedRun.isOfRun(directory)) {
             History none = History.builder().build();
             RecordedRun run = new RecordedRun(directory);
             return new JudgedHistory(

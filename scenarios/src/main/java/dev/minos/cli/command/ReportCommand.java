@@ -6,6 +6,7 @@ import dev.minos.cli.support.UnreadableInputException;
 import dev.minos.cli.support.UsageException;
 import dev.minos.report.ComparisonPage;
 import dev.minos.report.ReportPage;
+import dev.minos.scenario.internal.judge.stored.Standing;
 import dev.minos.search.finding.Entry;
 import dev.minos.search.finding.FindingText;
 import dev.minos.search.finding.Journal;
@@ -44,8 +45,7 @@ final class ReportCommand extends Subcommand {
     @Option(
             names = "--exit-code",
             description =
-                    "For searches: exit as 'minos search' would, with 1 for a new finding, 2 if too little was tested"
-                            + " and 3 if the testbed failed.")
+                    "Exit with the outcome: 1 for a violation or a new finding, 2 if too little was tested and 3 if the testbed failed.")
     private boolean exitsWithVerdict;
 
     @Override
@@ -57,10 +57,7 @@ final class ReportCommand extends Subcommand {
                 throw new UnreadableInputException(String.valueOf(e.getMessage()));
             }
         }
-        if (exitsWithVerdict) {
-            throw new UsageException(
-                    "--exit-code is for searches, and there is none in " + run + ". For a run, use 'minos check'.");
-        }
+
         if (more.size() > 1) {
             throw new UsageException("Only two runs can be compared, and " + run + " is not a search.");
         }
@@ -69,11 +66,19 @@ final class ReportCommand extends Subcommand {
         if (after != null) {
             check(after);
         }
-        Path page = after == null
-                ? ReportPage.recheckAndWrite(run)
-                : ComparisonPage.write(run, after, spec.commandLine().getErr()::println);
-        spec.commandLine().getOut().println(page);
-        return ExitCode.AS_EXPECTED;
+        if (after != null) {
+            spec.commandLine()
+                    .getOut()
+                    .println(ComparisonPage.write(run, after, spec.commandLine().getErr()::println));
+            return exitsWithVerdict ? ReportPage.recheck(after).outcome().exitCode() : ExitCode.AS_EXPECTED;
+        }
+        Standing standing = Standing.of(run);
+        ReportPage.Written page = ReportPage.recheck(run);
+        if (!standing.hasEnded()) {
+            spec.commandLine().getErr().println(standing.sentence());
+        }
+        spec.commandLine().getOut().println(page.file());
+        return exitsWithVerdict ? page.outcome().exitCode() : ExitCode.AS_EXPECTED;
     }
 
     private int merge() throws IOException {

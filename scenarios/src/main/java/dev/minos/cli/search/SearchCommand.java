@@ -282,8 +282,7 @@ public final class SearchCommand implements Callable<Integer> {
                 SearchRecord own = directory.own();
                 Path page = directory.writePage();
                 SearchRecord all = directory.all();
-                terminal.conclude(
-                        own, all, search.suspects(), page, known == null ? Path.of("known-findings.yaml") : known);
+                terminal.conclude(own, all, page, known == null ? Path.of("known-findings.yaml") : known);
                 if (json) {
                     print(own, all, start, page, line.getOut());
                 }
@@ -310,6 +309,7 @@ public final class SearchCommand implements Callable<Integer> {
         document.put("known", own.known());
         document.put("covered", own.covered());
         document.put("unseen", all.unseen());
+        document.put("undecided", own.undecided());
         all.sweep().ifPresent(sweep -> document.put("sweep", sweep.counts()));
         out.println(new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(document));
         out.flush();

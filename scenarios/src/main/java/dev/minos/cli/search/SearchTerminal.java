@@ -87,7 +87,7 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
     }
 
     /** Ends the progress line. */
-    synchronized void conclude(SearchRecord own, SearchRecord all, List<String> suspects, Path page, Path known) {
+    synchronized void conclude(SearchRecord own, SearchRecord all, Path page, Path known) {
         counts = "";
         int number = 0;
         List<FindingGroup> fresh =
@@ -112,7 +112,9 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
         if (own.onlySweeps()) {
             all.sweepLines().forEach(text -> line("  " + text));
         }
-        suspects.forEach(this::line);
+        own.undecided().stream()
+                .limit(MAX_REASONS)
+                .forEach(one -> line("kept     " + page.resolveSibling(one.run()) + "  " + one.error()));
         all.unseen().forEach(one -> line(one.text()));
         own.knownLines().forEach(this::line);
         line("covered  " + own.coverageLine());

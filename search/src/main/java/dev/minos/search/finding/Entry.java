@@ -28,7 +28,8 @@ public record Entry(
         @Nullable Finding finding,
         @Nullable End end,
         @Nullable Tour tour,
-        SweepRecord.@Nullable Attempt attempt) {
+        SweepRecord.@Nullable Attempt attempt,
+        @Nullable Undecided undecided) {
     /**
      * @param shard such as {@code 1/4}
      * @param continues the journals whose outcomes this one replaces; null in those of releases that wrote no {@link End}
@@ -69,6 +70,14 @@ public record Entry(
             return new Start(system, command, seed, shard, journals, version, started, build, known);
         }
     }
+
+    /**
+     * An episode without a verdict that was kept.
+     *
+     * @param run its directory, relative to the search's
+     * @param error the commonest error of its clients, with its count; empty if they had none
+     */
+    public record Undecided(String run, String reason, String error) {}
 
     /** The outcome of an invocation, which decides its exit code. */
     public record End(Conclusion outcome, String sentence) {}
@@ -184,6 +193,7 @@ public record Entry(
      * @param title the failure in one line; it and the rest are empty in the journals of earlier releases
      * @param story the recorded facts that lead to the failure, a line each
      * @param replay the run that the evidence comes from, relative to the search's directory; empty if that is the episode
+     * @param conditions those of the search that no replay has shown to be needless, such as a short election timeout
      */
     public record Details(
             List<String> releasedKeys,
@@ -192,9 +202,17 @@ public record Entry(
             List<String> trace,
             @JsonSetter(nulls = Nulls.AS_EMPTY) String title,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> story,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) String replay) {
-        public Details(List<String> releasedKeys, List<String> struck, List<String> settings, List<String> trace) {
-            this(releasedKeys, struck, settings, trace, "", List.of(), "");
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String replay,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> conditions) {
+        public Details(List<String> releasedKeys, List<String> struck, List<String> settings, List<String> conditions) {
+            this(releasedKeys, struck, settings, List.of(), "", List.of(), "", conditions);
+        }
+
+        Details without(String condition) {
+            List<String> rest = conditions.stream()
+                    .filter(other -> !other.equals(condition))
+                    .toList();
+            return new Details(releasedKeys, struck, settings, trace, title, story, replay, rest);
         }
     }
 
@@ -278,7 +296,7 @@ public record Entry(
         Finding replayed(Reproduction other, boolean isReproduced, boolean isMinimal) {
             List<String> kinds = FaultKinds.ofPlan(other.withoutFaults() ? List.of() : other.plan());
             boolean isShown = (isReproduced || other.withoutFaults()) && faults.containsAll(kinds);
-            return with(other, isShown ? kinds : faults, isShown && isMinimal, known);
+            return with(other, isShown ? kinds : faults, isShown && isMinimal, known, details);
         }
 
         /** Returns this finding as another run has shown it. */
@@ -303,14 +321,19 @@ public record Entry(
                             evidence.trace(),
                             evidence.title(),
                             evidence.story(),
-                            replay));
+                            replay,
+                            details.conditions()));
         }
 
         Finding knownAs(String name) {
-            return with(reproduction, faults, minimal, name);
+            return with(reproduction, faults, minimal, name, details);
         }
 
-        private Finding with(Reproduction other, List<String> kinds, boolean isMinimal, String name) {
+        Finding without(String condition) {
+            return with(reproduction, faults, minimal, known, details.without(condition));
+        }
+
+        private Finding with(Reproduction other, List<String> kinds, boolean isMinimal, String name, Details more) {
             return new Finding(
                     key,
                     description,
@@ -324,7 +347,7 @@ public record Entry(
                     kinds,
                     isMinimal,
                     name,
-                    details);
+                    more);
         }
     }
 
@@ -396,30 +419,34 @@ public record Entry(
     }
 
     public static Entry of(Start start) {
-        return new Entry(start, null, null, null, null, null, null);
+        return new Entry(start, null, null, null, null, null, null, null);
     }
 
     public static Entry of(Scope scope) {
-        return new Entry(null, scope, null, null, null, null, null);
+        return new Entry(null, scope, null, null, null, null, null, null);
     }
 
     public static Entry of(Episode episode) {
-        return new Entry(null, null, episode, null, null, null, null);
+        return new Entry(null, null, episode, null, null, null, null, null);
     }
 
     public static Entry of(Finding finding) {
-        return new Entry(null, null, null, finding, null, null, null);
+        return new Entry(null, null, null, finding, null, null, null, null);
     }
 
     public static Entry of(Tour tour) {
-        return new Entry(null, null, null, null, null, tour, null);
+        return new Entry(null, null, null, null, null, tour, null, null);
     }
 
     public static Entry of(SweepRecord.Attempt attempt) {
-        return new Entry(null, null, null, null, null, null, attempt);
+        return new Entry(null, null, null, null, null, null, attempt, null);
     }
 
     public static Entry of(End end) {
-        return new Entry(null, null, null, null, end, null, null);
+        return new Entry(null, null, null, null, end, null, null, null);
+    }
+
+    public static Entry of(Undecided undecided) {
+        return new Entry(null, null, null, null, null, null, null, undecided);
     }
 }

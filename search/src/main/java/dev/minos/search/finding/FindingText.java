@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Findings as text: for the terminal and for CI servers. */
 public final class FindingText {
@@ -21,9 +22,11 @@ public final class FindingText {
     private FindingText() {}
 
     public static String title(Entry.Finding finding) {
-        return finding.details().title().isEmpty()
+        String title = finding.details().title().isEmpty()
                 ? finding.description()
                 : finding.details().title();
+        return Stream.concat(Stream.of(title), finding.details().conditions().stream())
+                .collect(Collectors.joining(", "));
     }
 
     /** Returns what happened. The verdict on a crash would repeat its log for each node. */

@@ -95,12 +95,15 @@ public final class Findings {
         }
     }
 
+    /** When an episode ended, and how many clusters were running. */
+    public record Moment(Duration after, int jobs) {}
+
     /**
      * Returns what each failure of each workload counts for, the new findings first.
      *
      * @param forKnown the time that is left for showing that an episode only looks like a known finding
      */
-    public List<Found> add(EpisodeResult judged, Triage triage, Duration after, Replays.Time forKnown)
+    public List<Found> add(EpisodeResult judged, Triage triage, Moment moment, Replays.Time forKnown)
             throws IOException {
         List<Found> found = new ArrayList<>();
         for (EpisodeResult workload : judged.workloads()) {
@@ -110,7 +113,7 @@ public final class Findings {
             failures.sort(Comparator.comparing(kind -> !triage.isNew(kind)));
             for (FailureKind kind : failures) {
                 Triage current = new Triage(directory.own().groups(), triage.known(), triage.faults(), triage.call());
-                found.add(count(new Occurrence(kind, workload, run, after), current, forKnown));
+                found.add(count(new Occurrence(kind, workload, run, moment), current, forKnown));
             }
         }
         found.sort(Comparator.comparing(one -> !one.isNew()));
@@ -125,7 +128,7 @@ public final class Findings {
     }
 
     /** @param run where the workload's run is moved if it is kept */
-    private record Occurrence(FailureKind kind, EpisodeResult workload, Path run, Duration after) {}
+    private record Occurrence(FailureKind kind, EpisodeResult workload, Path run, Moment moment) {}
 
     /** Keeps a failure if it is the first of its finding, or differs from those that are kept. */
     private Found count(Occurrence failure, Triage triage, Replays.Time forKnown) throws IOException {
@@ -235,7 +238,7 @@ public final class Findings {
                         "",
                         List.of(),
                         name,
-                        failure.after.toMillis(),
+                        failure.moment.after().toMillis(),
                         reproduction,
                         "",
                         Stream.concat(Stream.of(kind), others)
@@ -246,7 +249,10 @@ public final class Findings {
                         false,
                         "",
                         new Entry.Details(
-                                kind.releasedKeys(), triage.faults(), settings(episode.scenario()), List.of()))
+                                kind.releasedKeys(),
+                                triage.faults(),
+                                settings(episode.scenario()),
+                                SearchConditions.of(episode.scenario(), failure.moment.jobs())))
                 .shownBy(evidence, "");
     }
 
@@ -312,7 +318,7 @@ public final class Findings {
     }
 
     /**
-     * Returns the finding after its replays on fresh clusters. Several threads may call this at once.
+     * Returns the finding after its replays on fresh clusters. No other cluster may run meanwhile.
      *
      * @param mayDelay whether delays are among the faults of the search
      */
@@ -340,7 +346,13 @@ public final class Findings {
             Path file = own.equals(new RunDirectory(run).scenario()) ? unusedScenario(run) : own;
             Entry.Finding replayed = finding.replayed(
                     write(result, run, file, current.nearest()), result.isReproduced(), result.minimal());
-            return result.latest() == null ? replayed : withReplay(replayed, kind, result.latest());
+            if (result.latest() == null) {
+                return replayed;
+            }
+            Entry.Finding shown = withReplay(replayed, kind, result.latest()).without(SearchConditions.OTHER_JOBS);
+            boolean recursAsShipped = shown.details().conditions().contains(SearchConditions.SHORT_TIMEOUT)
+                    && current.recursIn(SearchConditions.withOwnTimeout(result.scenario()));
+            return recursAsShipped ? shown.without(SearchConditions.SHORT_TIMEOUT) : shown;
         } catch (IOException | RuntimeException e) {
             if (!interrupted) {
                 told.accept("replay   impossible: " + Reason.of(e));

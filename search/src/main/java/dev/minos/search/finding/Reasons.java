@@ -17,8 +17,12 @@ final class Reasons {
     }
 
     /** Reasons are of one kind if their first clauses differ only in numbers. */
+    static String kindOf(String reason) {
+        return reason.split("; |\\. ", 2)[0].replaceAll("\\d+([.,]\\d+)*|\\.$", "");
+    }
+
     private String firstOfItsKind(String reason) {
-        String kind = reason.split("; |\\. ", 2)[0].replaceAll("\\d+([.,]\\d+)*|\\.$", "");
+        String kind = kindOf(reason);
         if (examples.size() < MAX_REASONS) {
             examples.putIfAbsent(kind, reason);
         }

@@ -34,12 +34,12 @@ public final class Replays {
         this.findings = findings;
     }
 
-    /** Returns the finding after its replays. They hold up only one of the jobs, so only its part of the time counts. */
-    public Entry.Finding run(Findings.Found found, boolean mayDelay, Time allowed, int jobs)
+    /** Returns the finding after its replays. */
+    public Entry.Finding run(Findings.Found found, boolean mayDelay, Time allowed)
             throws IOException, InterruptedException {
         long began = System.nanoTime();
         Entry.Finding result = findings.reproduce(found.finding(), found.kind(), mayDelay, allowed, settings.replays());
-        (found.isNew() ? newNanos : knownNanos).addAndGet((System.nanoTime() - began) / jobs);
+        (found.isNew() ? newNanos : knownNanos).addAndGet(System.nanoTime() - began);
         return result;
     }
 

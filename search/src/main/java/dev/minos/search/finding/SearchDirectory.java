@@ -3,17 +3,14 @@ package dev.minos.search.finding;
 import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.describe.Reason;
+import dev.minos.scenario.internal.record.DirectoryLock;
 import dev.minos.scenario.internal.record.MaskedFiles;
 import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -29,7 +26,7 @@ import java.util.stream.Stream;
 public final class SearchDirectory implements AutoCloseable {
     private static final String PREFIX = "search-";
     private static final String WORK = "work-";
-    private static final String LOCK = "lock";
+
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss").withZone(ZoneOffset.UTC);
 
@@ -39,7 +36,7 @@ public final class SearchDirectory implements AutoCloseable {
     private final SearchRecord own = new SearchRecord();
     private final MaskedFiles masked;
     private final Journal journal;
-    private final FileChannel lock;
+    private final DirectoryLock lock;
 
     /** Opens {@code out/search-SYSTEM}, to which {@code out/latest} points from now on. */
     public SearchDirectory(Path out, Entry.Start start, Secrets secrets) throws IOException {
@@ -57,9 +54,7 @@ public final class SearchDirectory implements AutoCloseable {
                 .map(Shards.Invocation::journal)
                 .filter(name -> running.stream().noneMatch(other -> name.contains("-" + other)))
                 .toList();
-        lock = FileChannel.open(
-                Files.createDirectory(work()).resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        lock.lock();
+        lock = DirectoryLock.take(Files.createDirectory(work()));
         journal = Journal.create(path, TIME.format(Instant.now()) + "-" + tag);
         add(Entry.of(start.continuing(continued)));
         Path link = Files.createSymbolicLink(out.resolve(".latest-" + tag), path.getFileName());
@@ -89,14 +84,9 @@ public final class SearchDirectory implements AutoCloseable {
         List<String> running = new ArrayList<>();
         try (DirectoryStream<Path> children = Files.newDirectoryStream(path, WORK + "*")) {
             for (Path child : children) {
-                try (FileChannel other = FileChannel.open(child.resolve(LOCK), StandardOpenOption.WRITE)) {
-                    if (other.tryLock() != null) {
-                        Trees.remove(child);
-                    }
-                } catch (NoSuchFileException | OverlappingFileLockException inUse) {
-                    // The directory's search is starting, or runs in this process.
-                }
-                if (Files.exists(child.resolve(LOCK))) {
+                if (DirectoryLock.isAbandoned(child)) {
+                    Trees.remove(child);
+                } else if (DirectoryLock.isHeld(child)) {
                     running.add(child.getFileName().toString().substring(WORK.length()));
                 }
             }
@@ -104,22 +94,10 @@ public final class SearchDirectory implements AutoCloseable {
         return running;
     }
 
-    /** Returns whether some invocation holds the lock of its work directory. */
-    static boolean isRunning(Path search) throws IOException {
-        try (DirectoryStream<Path> children = Files.newDirectoryStream(search, WORK + "*")) {
-            for (Path child : children) {
-                try (FileChannel other = FileChannel.open(child.resolve(LOCK), StandardOpenOption.READ)) {
-                    if (other.tryLock(0, Long.MAX_VALUE, true) == null) {
-                        return true;
-                    }
-                } catch (OverlappingFileLockException inThisProcess) {
-                    return true;
-                } catch (NoSuchFileException unlocked) {
-                    // The directory's search has ended, or was copied without the empty file.
-                }
-            }
-        }
-        return false;
+    /** Returns the work directory of a journal's invocation, which holds its lock while it runs. */
+    static Path workOf(Journal journal) {
+        String tag = journal.name().replaceFirst(".*-(\\w+)\\.jsonl", "$1");
+        return journal.file().resolveSibling("").resolveSibling(WORK + tag);
     }
 
     Path path() {

@@ -67,7 +67,7 @@ public record SearchPage(SearchRecord search, Path home) {
                 systems,
                 outcome.text(),
                 Formats.mark(outcome),
-                Formats.outcome(outcome),
+                search.standing().word(outcome),
                 Formats.visible(search.sentence(), 400),
                 names,
                 search.remarks().stream()
@@ -86,7 +86,12 @@ public record SearchPage(SearchRecord search, Path home) {
                         list(
                                 "Not tested by the sweep",
                                 search.sweep().map(SweepRecord::untested).orElse(List.of())),
-                        list("Episodes without a verdict", reasons)));
+                        list("Episodes without a verdict", reasons),
+                        list(
+                                "Kept episodes without a verdict",
+                                search.undecided().stream()
+                                        .map(one -> one.run() + ": " + one.reason() + " " + one.error())
+                                        .toList())));
         return Page.still("Search: " + systems + " – Minos", main);
     }
 

@@ -3,12 +3,15 @@ package dev.minos.search.finding;
 import static dev.minos.report.internal.html.Formats.count;
 
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.judge.stored.Standing;
+import dev.minos.scenario.internal.record.DirectoryLock;
 import dev.minos.search.sweep.SweepRecord;
 import dev.minos.search.sweep.Tour;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -41,6 +44,7 @@ public final class SearchRecord {
     private final Map<String, Long> events = new TreeMap<>();
     private final Map<String, Long> choices = new HashMap<>();
     private final Reasons reasons = new Reasons();
+    private final List<Entry.Undecided> undecided = new ArrayList<>();
     private final StruckSteps steps = new StruckSteps();
     private final KnownTotals known = new KnownTotals();
     final Set<String> listedFaults = new LinkedHashSet<>();
@@ -54,6 +58,7 @@ public final class SearchRecord {
     private Entry.@Nullable End end;
     private final Map<String, SweepRecord> sweeps = new HashMap<>();
     private @Nullable SweepRecord sweep;
+    private boolean wasLocked;
     private boolean hasScope;
     private long episodes;
     private long operations;
@@ -72,6 +77,7 @@ public final class SearchRecord {
         for (Path directory : directories.stream().distinct().toList()) {
             for (Journal journal : Journal.in(directory)) {
                 SearchRecord own = new SearchRecord();
+                own.wasLocked = DirectoryLock.isHeld(SearchDirectory.workOf(journal));
                 List<SearchRecord> sums = seen.add(journal.name()) ? List.of(all, own) : List.of(own);
                 journal.read(entry -> sums.forEach(sum -> sum.add(entry, directory)));
                 invocations.add(new Shards.Invocation(directory, journal.name(), own));
@@ -119,6 +125,9 @@ public final class SearchRecord {
         }
         if (entry.attempt() != null && sweep != null) {
             sweep.add(entry.attempt());
+        }
+        if (entry.undecided() != null) {
+            undecided.add(entry.undecided());
         }
         if (entry.end() != null) {
             end = entry.end();
@@ -171,14 +180,36 @@ public final class SearchRecord {
         return outcome().sentence();
     }
 
-    /** Earlier releases stored none, so only the episodes can tell how their journals ended. */
     Entry.End outcome() {
         if (end != null) {
             return end;
         }
-        return episodes > 0 && starts.stream().allMatch(start -> start.continues() == null)
-                ? verdict.judged()
-                : verdict.cutShort(Conclusion.UNKNOWN, "The search is unfinished: it was killed, or is still running.");
+        Entry.End soFar = verdict.judged();
+        Standing standing = standing();
+        if (standing.hasEnded()) {
+            return soFar;
+        }
+        String found = hasNewFailure() ? soFar.sentence() + " " : "";
+        return new Entry.End(standing.outcome(List.of(soFar.outcome())), found + standing.sentence());
+    }
+
+    /** Returns how far the latest invocations have come. The search runs as long as one of them does. */
+    public Standing standing() {
+        List<Standing.State> states = latest().map(SearchRecord::state).toList();
+        Standing.State state = Stream.of(Standing.State.RUNNING, Standing.State.KILLED)
+                .filter(states::contains)
+                .findFirst()
+                .orElse(Standing.State.ENDED);
+        return new Standing(
+                state,
+                "search",
+                "after " + count(latest().mapToLong(SearchRecord::episodes).sum(), "episode"));
+    }
+
+    /** Earlier releases stored no end, so their journals count as ended once they have an episode. */
+    private Standing.State state() {
+        boolean isOfEarlierRelease = episodes > 0 && starts.stream().allMatch(start -> start.continues() == null);
+        return Standing.State.of(wasLocked, end != null || isOfEarlierRelease);
     }
 
     SearchVerdict verdict() {
@@ -423,5 +454,15 @@ public final class SearchRecord {
     /** Why episodes had no verdict, each kind in the words of its first episode; the most frequent first. */
     public List<Map.Entry<String, Long>> reasons() {
         return reasons.mostFrequentFirst();
+    }
+
+    /** Returns the episodes without a verdict that the latest invocations have kept, those of the commonest reason first. */
+    public List<Entry.Undecided> undecided() {
+        List<String> kinds = reasons().stream()
+                .map(reason -> Reasons.kindOf(reason.getKey()))
+                .toList();
+        return latest().flatMap(own -> own.undecided.stream())
+                .sorted(Comparator.comparing(one -> kinds.indexOf(Reasons.kindOf(one.reason()))))
+                .toList();
     }
 }

@@ -2,6 +2,7 @@ package dev.minos.search.finding;
 
 import dev.minos.report.internal.server.ListedSearch;
 import dev.minos.report.internal.server.RunsIndex;
+import dev.minos.scenario.internal.judge.stored.Standing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,17 +18,22 @@ public record StoredSearch(Path directory) implements ListedSearch {
     public RunsIndex.Entry entry(String path) throws IOException {
         SearchRecord all = read();
         Optional<Entry.Start> latest = all.starts().stream().reduce((earlier, later) -> later);
-        return RunsIndex.Entry.ofSearch(
+        return new RunsIndex.Entry(
                 path,
+                "search",
                 latest.map(Entry.Start::system).orElse(""),
                 latest.map(Entry.Start::started).orElse(""),
                 all.conclusion(),
-                all.sentence());
+                all.standing().word(all.conclusion()),
+                List.of(),
+                all.sentence(),
+                -1,
+                -1);
     }
 
     @Override
-    public boolean isRunning() throws IOException {
-        return SearchDirectory.isRunning(directory);
+    public Standing standing() throws IOException {
+        return read().standing();
     }
 
     @Override

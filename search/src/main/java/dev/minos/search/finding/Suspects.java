@@ -1,17 +1,18 @@
 package dev.minos.search.finding;
 
+import dev.minos.history.History;
+import dev.minos.history.Outcome;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.judge.mode.AnomalyText;
 import dev.minos.scenario.internal.judge.mode.Judge;
+import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.record.Note;
 import dev.minos.scenario.internal.record.RunDirectory;
-import dev.minos.scenario.internal.shrink.ReplayLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -19,35 +20,48 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Episodes that are no findings, but may hide one: those with a warning, and those in which a failure could not be judged. The
- * first few of each kind are kept, and the rest are counted. It belongs to one thread.
+ * Episodes that are no findings, but may hide one: those with a warning, and those without a verdict. It belongs to one
+ * thread.
  */
 public final class Suspects {
-    private static final int MAX_KEPT = 3;
+    private static final int MAX_KEPT = 10;
     private static final int MAX_WARNINGS = 5;
     private static final Set<Clause.Kind> KINDS =
             EnumSet.of(Clause.Kind.NO_RECOVERY, Clause.Kind.DIVERGED, Clause.Kind.STALL, Clause.Kind.OUTSIDE_FILES);
 
-    private final List<String> lines = new ArrayList<>();
+    private final Set<String> kept = new HashSet<>();
     private final Set<String> warned = new HashSet<>();
-    private final Map<Clause.Kind, Integer> counts = new EnumMap<>(Clause.Kind.class);
 
     static Optional<Clause> suspicion(List<Clause> untested) {
         return untested.stream().filter(clause -> KINDS.contains(clause.kind())).findFirst();
     }
 
-    /** Moves the run to {@code target} if a possible failure is among what it left untested. */
-    public void consider(List<Clause> untested, Path run, Path target) throws IOException {
-        Clause doubt = suspicion(untested).orElse(null);
-        if (doubt != null && counts.merge(doubt.kind(), 1, Integer::sum) <= MAX_KEPT) {
-            Files.move(run, target);
-            lines.add("  " + target.getFileName() + " has no verdict, and is kept: "
-                    + AnomalyText.plain(doubt.sentence()) + ".");
-            lines.add("    " + ReplayLine.of(new RunDirectory(target).scenario(), target));
+    /** Moves a run without a verdict to {@code target}, if it is the first with its kind of reason. */
+    public Optional<Entry.Undecided> keep(String reason, Path run, Path target) throws IOException {
+        if (kept.size() >= MAX_KEPT || !kept.add(Reasons.kindOf(reason))) {
+            return Optional.empty();
         }
+        new RunDirectory(run).forgetData();
+        Files.move(run, target);
+        String error = commonestError(new RecordedRun(target).history());
+        return Optional.of(new Entry.Undecided(target.getFileName().toString(), reason, error));
+    }
+
+    private static String commonestError(History history) {
+        Map<String, List<String>> byKind = IntStream.range(0, history.size())
+                .filter(row -> history.outcome(row) != Outcome.OK)
+                .boxed()
+                .flatMap(row -> Stream.ofNullable(history.error(row)))
+                .collect(Collectors.groupingBy(error -> error.replaceAll("\\d{4,}", "")));
+        return byKind.values().stream()
+                .max(Comparator.comparing(List::size))
+                .map(alike -> alike.size() + " of " + history.size() + " requests: " + AnomalyText.plain(alike.get(0)))
+                .orElse("");
     }
 
     /** Tells the warnings that differ in more than their numbers. */
@@ -63,17 +77,5 @@ public final class Suspects {
                 told.accept("warning  episode " + number + ": " + AnomalyText.plain(warning));
             }
         }
-    }
-
-    /** Returns the lines to print at the end of the search. */
-    public List<String> lines() {
-        List<String> all = new ArrayList<>(lines);
-        counts.forEach((kind, count) -> {
-            if (count > MAX_KEPT) {
-                all.add("  Of " + count + " episodes without a verdict for the reason '" + kind.text()
-                        + "', only the first " + MAX_KEPT + " are kept.");
-            }
-        });
-        return all;
     }
 }

@@ -82,7 +82,7 @@ record Composer(DrawContext context) {
         // A change of members needs a majority of the old and of the new ones.
         boolean changesMembers =
                 faults.steps().stream().anyMatch(step -> FaultFamily.MEMBERSHIP.has(FaultKind.of(step.fault())));
-        Duration recovery = Duration.ofMillis(Math.max(5 * context.failover(), changesMembers ? 25_000 : 0));
+        Duration recovery = Duration.ofSeconds(changesMembers ? 25 : 0);
         Duration within = Collections.max(List.of(clients.timing().recoverWithin(), recovery));
         // The steps of a tour wait for writes themselves.
         long usual = context.profile().margin() - (traffic == TrafficProfile.TOUR ? Millis.LEAST_MARGIN : 0);

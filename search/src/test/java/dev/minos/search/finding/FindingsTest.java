@@ -117,7 +117,11 @@ final class FindingsTest {
                 out, new Entry.Start("store", "minos search", 1, "1/1", "", KnownFindings.NONE), Secrets.NONE)) {
             EpisodeResult judged = judged(violatedIn("first", out), violatedIn("second", out));
             new Findings(directory, withoutClusters(), KnownFindings.NONE, line -> {})
-                    .add(judged, new Triage(List.of(), KnownFindings.NONE, List.of(), ""), Duration.ZERO, NO_TIME);
+                    .add(
+                            judged,
+                            new Triage(List.of(), KnownFindings.NONE, List.of(), ""),
+                            new Findings.Moment(Duration.ZERO, 1),
+                            NO_TIME);
 
             Path kept = Path.of(directory.kept(1) + "-2");
             List<FindingGroup> groups = directory.own().groups();
@@ -556,7 +560,7 @@ final class FindingsTest {
                 known.loggedIn(run.directory()),
                 faults,
                 FaultKinds.callOf(run.scenario().plan().lines()));
-        List<Findings.Found> found = findings.add(judged, triage, Duration.ZERO, NO_TIME);
+        List<Findings.Found> found = findings.add(judged, triage, new Findings.Moment(Duration.ZERO, 1), NO_TIME);
         directory.add(Entry.of(
                 judged.entry(StoreProfile.UNKNOWN, FinishedEpisode.read(judged, 0), null, found, retried, null)));
         return found.get(0);

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,28 +25,28 @@ final class SuspectsTest {
 
     private final Suspects suspects = new Suspects();
 
-    private boolean keeps(Clause.Kind kind, int number) throws IOException {
+    private Optional<Entry.Undecided> keep(String reason, int number) throws IOException {
         Path run = Files.createDirectories(directory.resolve("episode"));
-        Files.writeString(run.resolve("run.json"), "{\"system\": \"minos\"}");
-        suspects.consider(List.of(kind.saying("excused")), run, directory.resolve("episode-" + number));
-        return Files.exists(directory.resolve("episode-" + number));
+        Files.writeString(run.resolve("history.jsonl"), """
+            {"process":0,"type":"invoke","f":"write","key":"k","value":"1"}
+            {"process":0,"type":"fail","f":"write","key":"k","value":"1","error":"rare"}
+            {"process":0,"type":"invoke","f":"write","key":"k","value":"2"}
+            {"process":0,"type":"fail","f":"write","key":"k","value":"2","error":"429 busy"}
+            {"process":0,"type":"invoke","f":"write","key":"k","value":"3"}
+            {"process":0,"type":"info","f":"write","key":"k","value":"3","error":"429 busy"}
+            """);
+        return suspects.keep(reason, run, directory.resolve("episode-" + number));
     }
 
     @Test
-    void theFirstEpisodesOfEachUnjudgedFailureAreKeptWithTheirCommand() throws IOException {
-        assertFalse(keeps(Clause.Kind.TOO_FEW_READS, 0));
-        for (int number = 1; number <= 4; number++) {
-            assertEquals(number <= 3, keeps(Clause.Kind.NO_RECOVERY, number));
-        }
-        assertTrue(keeps(Clause.Kind.DIVERGED, 5));
-        assertTrue(keeps(Clause.Kind.STALL, 6));
-        assertEquals(
-                "  episode-5 has no verdict, and is kept: excused.",
-                suspects.lines().get(6));
-        assertTrue(
-                suspects.lines().get(10).startsWith("  Of 4 episodes without a verdict for the reason 'no-recovery'"));
-        String command = suspects.lines().get(1);
-        assertTrue(command.contains("minos run") && command.contains("episode-1/scenario.yaml"), command);
+    void theFirstEpisodeOfEachReasonIsKeptWithItsCommonestError() throws IOException {
+        Entry.Undecided first = keep("Only 3 writes succeeded.", 1).orElseThrow();
+
+        assertEquals(new Entry.Undecided("episode-1", "Only 3 writes succeeded.", "2 of 3 requests: 429 busy"), first);
+        assertTrue(Files.exists(directory.resolve("episode-1/history.jsonl")));
+        assertTrue(keep("Only 7 writes succeeded.", 2).isEmpty());
+        assertFalse(Files.exists(directory.resolve("episode-2")));
+        assertTrue(keep("No fault took effect.", 3).isPresent());
     }
 
     @Test

@@ -83,7 +83,7 @@ public final class VolatileDisk implements Disk {
 
     private boolean open = true;
     private Content.Strike strikeOfHeld = Content.Strike.ONE_PAGE;
-    private volatile boolean seesSyncCalls;
+    private volatile @Nullable String syncObstacle = Disk.super.syncObstacle();
 
     private VolatileDisk(Path directory, Path store, long seed) throws IOException {
         this.directory = directory;
@@ -132,7 +132,7 @@ public final class VolatileDisk implements Disk {
             throw new IOException("Minos is not running inside its namespaces");
         }
         VolatileDisk disk = mounted(directory, store, seed);
-        disk.seesSyncCalls = SyncCalls.deliverTo(disk.wholeSync);
+        disk.syncObstacle = SyncCalls.deliverTo(disk.wholeSync);
         return disk;
     }
 
@@ -175,8 +175,8 @@ public final class VolatileDisk implements Disk {
     }
 
     @Override
-    public boolean seesSyncCalls() {
-        return seesSyncCalls;
+    public @Nullable String syncObstacle() {
+        return syncObstacle;
     }
 
     @Override

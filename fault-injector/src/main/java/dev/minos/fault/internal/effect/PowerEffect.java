@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates a power failure, and verifies it by reading the files again through the kernel: only durable data may be
@@ -51,7 +52,9 @@ public final class PowerEffect extends NodeEffect {
     private final Set<String> forgotten = new TreeSet<>();
 
     private boolean isAtStep;
-    private boolean mayHaveMissedSync;
+
+    /** Why the nodes' calls of sync(2) could not have saved the data that was dropped; null if they could. */
+    private @Nullable String missedSync;
 
     public PowerEffect(Cluster cluster, PowerFault fault, List<String> nodes) {
         super(cluster, nodes);
@@ -105,7 +108,9 @@ public final class PowerEffect extends NodeEffect {
                 }
                 Disk.Loss loss = tears ? disk.tornPowerFailure(seed) : disk.powerFailure();
                 losses.put(node, loss);
-                mayHaveMissedSync |= !disk.seesSyncCalls() && loss.files() + loss.directories() > 0;
+                if (loss.files() + loss.directories() > 0) {
+                    missedSync = disk.syncObstacle();
+                }
                 if (fault.glob().equals("**") && loss.isTornInsideSector()) {
                     // A store may rely on atomic sectors and refuse such a file, unless the scenario names it.
                     cluster.process(node).damaged(true);
@@ -188,11 +193,8 @@ public final class PowerEffect extends NodeEffect {
                     DiskSteps.HARSHNESS,
                     "a strict disk: ext4 would have kept the directory's change of " + some(forgotten));
         }
-        if (mayHaveMissedSync) {
-            facts.merge(
-                    DiskSteps.HARSHNESS,
-                    "a disk that misses sync(2) and syncfs(2), as this one does, but only if the store relies on them",
-                    (first, second) -> first + ", or " + second);
+        if (missedSync != null) {
+            facts.put(DiskSteps.MISSED_SYNC, missedSync);
         }
         return withStep(new Evidence(proven, facts));
     }

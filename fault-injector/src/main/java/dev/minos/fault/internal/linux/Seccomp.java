@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import org.jspecify.annotations.Nullable;
+import java.util.function.IntUnaryOperator;
 
 /**
  * A filter that holds certain system calls until they are resumed (man 2 seccomp_unotify). A thread can have only one such
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Seccomp implements Executor {
     /** WAIT_KILLABLE_RECV, which needs Linux 5.19: once a call has been received, no signal interrupts it. */
-    static final int UNINTERRUPTIBLE = 32;
+    private static final int UNINTERRUPTIBLE = 32;
 
     private static final boolean IS_ARM = "aarch64".equals(System.getProperty("os.arch"));
     private static final int SET_MODE_FILTER = 1;
@@ -39,9 +39,12 @@ final class Seccomp implements Executor {
     private static final long ID_VALID = 0x40082102L;
     private static final int CONTINUE = 1;
     private static final int ENOENT = 2;
+    private static final int EBUSY = 16;
+    private static final int EINVAL = 22;
 
     private final Executor parent;
     private final int listener;
+    private final boolean isInterruptible;
 
     /** Holds a call if this argument has one of the bits, or always if {@code bits} is 0. */
     record Rule(int number, int argument, int bits) {
@@ -52,7 +55,8 @@ final class Seccomp implements Executor {
 
     record Held(long id, int thread, int number, List<Long> arguments) {}
 
-    private Seccomp(Executor parent, int listener) {
+    private Seccomp(Executor parent, int listener, boolean isInterruptible) {
+        this.isInterruptible = isInterruptible;
         this.parent = parent;
         this.listener = listener;
     }
@@ -62,19 +66,34 @@ final class Seccomp implements Executor {
         return IS_ARM ? onArm : onX86;
     }
 
-    /** Null if the processor, the kernel or a container does not allow it. Needs CAP_SYS_ADMIN in the user namespace. */
-    static @Nullable Seccomp install(List<Rule> rules, int flags) {
+    /**
+     * Installs a filter, which needs CAP_SYS_ADMIN in the user namespace.
+     *
+     * @throws IOException with the reason as a clause, if the processor, the kernel or a container does not allow it
+     */
+    static Seccomp install(List<Rule> rules) throws IOException {
         if (!IS_ARM && !"amd64".equals(System.getProperty("os.arch"))) {
-            return null;
+            throw new IOException("Minos uses seccomp only on x86-64 and ARM64");
         }
         var parent = Executors.newSingleThreadExecutor(Threads.named("minos-seccomp"));
-        int listener = CompletableFuture.supplyAsync(() -> load(program(rules), FLAGS | flags), parent)
+        IntUnaryOperator load = flags -> CompletableFuture.supplyAsync(() -> load(program(rules), flags), parent)
                 .join();
-        if (listener < 0) {
+        int first = load.applyAsInt(FLAGS | UNINTERRUPTIBLE);
+        int result = first == -EINVAL ? load.applyAsInt(FLAGS) : first;
+        if (result < 0) {
             parent.shutdown();
-            return null;
+            throw new IOException(refusal(-result));
         }
-        return new Seccomp(parent, listener);
+        return new Seccomp(parent, result, first == -EINVAL);
+    }
+
+    private static String refusal(int errno) {
+        return switch (errno) {
+            case EBUSY ->
+                "Linux allows one seccomp listener, and Minos runs below another, as in WSL 2 with mirrored networking";
+            case EINVAL -> "seccomp needs Linux 5.7 for that";
+            default -> "the kernel or the container refuses a seccomp filter (errno " + errno + ")";
+        };
     }
 
     private static long[] program(List<Rule> rules) {
@@ -96,15 +115,15 @@ final class Seccomp implements Executor {
         return program.stream().mapToLong(Long::longValue).toArray();
     }
 
-    /** Applies the filter to the calling thread, and returns its listener, or -1. */
+    /** Applies the filter to the calling thread, and returns its listener, or the negated errno. */
     private static int load(long[] filter, int flags) {
         try (Memory program = new Memory(16 + 8L * filter.length)) {
             program.setLong(0, filter.length);
             program.setPointer(8, program.share(16));
             program.write(16, filter, 0, filter.length);
             return (int) Libc.syscall(number(317, 277), SET_MODE_FILTER, flags, program);
-        } catch (LastErrorException unavailable) {
-            return -1;
+        } catch (LastErrorException refused) {
+            return -refused.getErrorCode();
         }
     }
 
@@ -131,6 +150,10 @@ final class Seccomp implements Executor {
             }
             onMissed.run();
         }
+    }
+
+    boolean isInterruptible() {
+        return isInterruptible;
     }
 
     /** False once the caller has been killed. */

@@ -2,6 +2,8 @@ package dev.minos.fault.internal.linux;
 
 import dev.minos.fault.internal.support.Spawners;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,13 +24,9 @@ public final class SyncTrap {
         this.filter = filter;
     }
 
-    /** Null if the processor, the kernel or a container does not allow it. */
-    public static @Nullable SyncTrap install() {
-        Seccomp filter = Seccomp.install(
-                List.of(Seccomp.Rule.always(SYNC), Seccomp.Rule.always(SYNCFS)), Seccomp.UNINTERRUPTIBLE);
-        if (filter == null) {
-            return null;
-        }
+    /** @throws IOException with the reason as a clause, if the calls cannot be intercepted here */
+    public static SyncTrap install() throws IOException {
+        Seccomp filter = Seccomp.install(List.of(Seccomp.Rule.always(SYNC), Seccomp.Rule.always(SYNCFS)));
         Spawners.useByDefault(filter);
         return new SyncTrap(filter);
     }
@@ -45,6 +43,11 @@ public final class SyncTrap {
     /** False once the caller has been killed. */
     public boolean isWaiting(Call call) throws IOException {
         return filter.isWaiting(call.id());
+    }
+
+    /** Returns whether the caller has left the call and lives on. A signal can cause that before Linux 5.19. */
+    public boolean isInterrupted(Call call) throws IOException {
+        return filter.isInterruptible() && !isWaiting(call) && Files.exists(Path.of("/proc/" + call.thread() + "/exe"));
     }
 
     /** Lets the kernel perform the call or, unless the errno is 0, fails it. */

@@ -79,13 +79,7 @@ public final class WriteTrap implements AutoCloseable {
                 .filter(call -> call.number() != NONE)
                 .map(Signature::rule)
                 .toList();
-        Seccomp filter = Seccomp.install(rules, Seccomp.UNINTERRUPTIBLE);
-        if (filter == null) {
-            filter = Seccomp.install(rules, 0);
-        }
-        if (filter == null) {
-            throw new IOException("seccomp cannot show which files it writes; that needs Linux 5.7 on x86-64 or ARM64");
-        }
+        Seccomp filter = Seccomp.install(rules);
         WriteTrap trap = new WriteTrap(filter, directory, listener);
         Threads.start("minos-write-trap", trap::serve);
         Spawners.useBelow(directory, filter);

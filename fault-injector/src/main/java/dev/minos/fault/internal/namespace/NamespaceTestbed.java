@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,6 +113,23 @@ public final class NamespaceTestbed {
             return code;
         } finally {
             Files.deleteIfExists(marker);
+        }
+    }
+
+    /** Runs a main class inside new namespaces, and discards its output. It is killed once {@code stopped} is true. */
+    public static void runSilently(Class<?> main, List<String> arguments, BooleanSupplier stopped) throws IOException {
+        ProcessBuilder builder =
+                builder(main, arguments).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        try (ProcessGuard guard = ProcessGuard.start()) {
+            Process inner = guard.start(builder);
+            while (!inner.waitFor(100, TimeUnit.MILLISECONDS)) {
+                if (stopped.getAsBoolean()) {
+                    inner.destroyForcibly();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while Minos was running in its namespaces", e);
         }
     }
 

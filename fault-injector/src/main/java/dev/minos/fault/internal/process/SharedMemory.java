@@ -70,6 +70,13 @@ public final class SharedMemory {
         return memory;
     }
 
+    /** Makes all files read-only in these namespaces, except those below a directory. */
+    public void confineTo(Path directory) throws IOException {
+        String script = Bundled.text(SharedMemory.class, "confine.sh");
+        Tools.run(around(List.of(
+                "/bin/sh", "-c", script, "confine", directory.toRealPath().toString())));
+    }
+
     /** A command that runs in these namespaces, in the root directory. */
     List<String> around(List<String> command) {
         return Commands.concat(prefix(Path.of("/")), command);

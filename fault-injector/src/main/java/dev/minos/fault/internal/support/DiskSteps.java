@@ -15,6 +15,9 @@ public interface DiskSteps {
      */
     String HARSHNESS = "disk";
 
+    /** The key of the evidence on why a power failure may have dropped data that sync(2) or syncfs(2) had saved. */
+    String MISSED_SYNC = "sync";
+
     /** The limit on distinct steps. A store that gives its files random names has infinitely many. */
     int MOST_STEPS = 400;
 

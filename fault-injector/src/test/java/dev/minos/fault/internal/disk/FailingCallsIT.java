@@ -45,7 +45,7 @@ class FailingCallsIT {
                         switch (words.get(0)) {
                             case "impose" -> node.disk.impose(trouble(words));
                             case "lift" -> node.disk.lift(trouble(words));
-                            case "sees-syncfs" -> done.print(node.disk.seesSyncCalls());
+                            case "sees-syncfs" -> done.print(node.disk.syncObstacle() == null);
                             default -> node.disk.powerFailure();
                         }
                         done.println();

@@ -84,7 +84,7 @@ class FileCallsIT {
                     .toURI());
             return output(
                     "env",
-                    "SEES_SYNCFS=" + node.disk.seesSyncCalls(),
+                    "SEES_SYNCFS=" + (node.disk.syncObstacle() == null),
                     "python3",
                     script.toString(),
                     command,
@@ -147,7 +147,7 @@ class FileCallsIT {
                         node.disk.powerFailure();
                         Path file = node.data().resolve("file");
                         assertEquals(
-                                node.disk.seesSyncCalls() ? "ab" : "",
+                                node.disk.syncObstacle() == null ? "ab" : "",
                                 Files.exists(file) ? Files.readString(file) : "",
                                 call);
                     }
@@ -185,7 +185,7 @@ class FileCallsIT {
         @Override
         public void run() throws Exception {
             try (OneNode node = new OneNode("true")) {
-                if (!node.disk.seesSyncCalls()) {
+                if (node.disk.syncObstacle() != null) {
                     return;
                 }
                 DiskTrouble slow = DiskTrouble.parse("slow-fsync", List.of("1ms"));

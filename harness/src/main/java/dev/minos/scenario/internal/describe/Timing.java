@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param quiet after everything has been healed
  * @param recoverWithin the longest time in which no write need be acknowledged although a majority is up and connected
  * @param endless whether it runs until it is stopped, checked online and not kept in memory
- * @param statesRecovery whether the scenario has chosen {@code recoverWithin}, which then also bounds a failover
+ * @param statesRecovery whether the scenario has chosen {@code recoverWithin}
  * @param writeback whether everything that is unsynced reaches the disks at the end of the warm-up
  */
 public record Timing(
@@ -52,6 +52,10 @@ public record Timing(
 
     public Timing withTime(Duration other) {
         return new Timing(warmUp, other, quiet, recoverWithin, endless, statesRecovery, writeback);
+    }
+
+    public Timing withRecoverWithin(Duration other) {
+        return new Timing(warmUp, time, quiet, other, endless, statesRecovery, writeback);
     }
 
     public Timing withWriteback() {

@@ -13,7 +13,9 @@ import dev.minos.scenario.internal.describe.Reason;
 import dev.minos.scenario.internal.execute.reuse.Systems;
 import dev.minos.scenario.internal.judge.mode.AnomalyText;
 import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.system.ProcessSystem;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.ForwardingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>That cannot show a store whose data directory holds only the index to a log elsewhere. So the cluster takes writes
  * again. What the nodes wrote to files outside meanwhile is taken back, and the keys must survive the restart. A
- * {@link WriteTrap} shows which files those are.
+ * {@link WriteTrap} shows which files those are. Where seccomp has no listener to spare, the nodes
+ * cannot write outside their directories instead.
  */
 public final class DiskExperiment {
     private static final Duration START_PATIENCE = Duration.ofSeconds(60);
@@ -92,6 +95,7 @@ public final class DiskExperiment {
         private Duration patience = Duration.ZERO;
         private List<String> nodes = List.of();
         private long mark;
+        private boolean isConfined;
         private final Set<Path> written = ConcurrentHashMap.newKeySet();
         private volatile WriteTrap.Listener beforeWrite = file -> {};
 
@@ -103,13 +107,31 @@ public final class DiskExperiment {
 
         @Nullable
         String run() throws IOException, InterruptedException {
-            try (WriteTrap trap = WriteTrap.below(directory.path(), file -> {
-                written.add(file);
-                beforeWrite.beforeWrite(file);
-            })) {
+            WriteTrap trap;
+            try {
+                trap = WriteTrap.below(directory.path(), file -> {
+                    written.add(file);
+                    beforeWrite.beforeWrite(file);
+                });
+            } catch (IOException noSeccomp) {
+                return confined(noSeccomp);
+            }
+            try (trap) {
                 String found = firstDoubt();
                 trap.requireComplete();
                 return found;
+            }
+        }
+
+        private @Nullable String confined(IOException noSeccomp) throws IOException, InterruptedException {
+            isConfined = true;
+            try {
+                return firstDoubt();
+            } catch (IOException e) {
+                throw new IOException(
+                        noSeccomp.getMessage() + ", so the nodes had to do without writing outside their directories: "
+                                + Reason.of(e),
+                        e);
             }
         }
 
@@ -140,10 +162,20 @@ public final class DiskExperiment {
             if (stopped.getAsBoolean()) {
                 throw new IOException("interrupted");
             }
+            if (isConfined) {
+                confine(system);
+            }
             long begun = System.nanoTime();
             system.start(START_PATIENCE);
             patience = scenario.timing().settleWithin().plusNanos(2 * (System.nanoTime() - begun));
             nodes = system.members();
+        }
+
+        private void confine(SystemUnderTest system) throws IOException {
+            ForwardingSystem.find(system, ProcessSystem.class)
+                    .map(ProcessSystem::sharedMemory)
+                    .orElseThrow(() -> new IOException("they have no mount namespace"))
+                    .confineTo(directory.path());
         }
 
         private void writeAndKill(SystemUnderTest system) throws IOException {

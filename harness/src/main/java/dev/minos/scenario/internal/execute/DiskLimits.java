@@ -1,6 +1,9 @@
 package dev.minos.scenario.internal.execute;
 
 import dev.minos.fault.Disk;
+import dev.minos.fault.internal.support.DiskSteps;
+import dev.minos.scenario.internal.record.timeline.FaultSpan;
+import dev.minos.system.Capability;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
@@ -8,13 +11,31 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The calls that the FUSE disks lacked, to which a failure may be due.
  *
  * @param refused the calls by node, for each node that has such a disk
+ * @param missedSync why a power failure may have dropped data that sync(2) had saved; null if none did
  */
-public record DiskLimits(Map<String, String> refused) {
+public record DiskLimits(
+        Map<String, String> refused, @Nullable String missedSync) {
+    public DiskLimits(Map<String, String> refused) {
+        this(refused, null);
+    }
+
+    /** Returns the limits that a run with these faults has met. Minos' own nodes never call sync(2). */
+    public static DiskLimits of(SystemUnderTest system, List<FaultSpan> faults) {
+        String missedSync = faults.stream()
+                .flatMap(fault -> Stream.ofNullable(fault.log().evidence().get(DiskSteps.MISSED_SYNC)))
+                .filter(any -> !system.capabilities().contains(Capability.MINOS_NODE))
+                .findFirst()
+                .orElse(null);
+        return new DiskLimits(of(system).refused, missedSync);
+    }
+
     public static DiskLimits of(SystemUnderTest system) {
         Map<String, String> refused = new LinkedHashMap<>();
         for (String node : system.nodes()) {
@@ -30,13 +51,17 @@ public record DiskLimits(Map<String, String> refused) {
         return new DiskLimits(refused);
     }
 
-    /** Returns a sentence for each disk that refused such a call. */
+    /** Returns a sentence for each disk that refused such a call, and one if calls were missed. */
     public List<String> met() {
-        return refused.entrySet().stream()
+        Stream<String> calls = refused.entrySet().stream()
                 .filter(node -> !node.getValue().isEmpty())
                 .map(node -> "The FUSE disk that Minos gives " + node.getKey()
-                        + " refused a call that it does not support: " + node.getValue() + ".")
-                .toList();
+                        + " refused a call that it does not support: " + node.getValue() + ".");
+        Stream<String> sync = Stream.ofNullable(missedSync)
+                .map(why ->
+                        "A power failure dropped unsynced data, and any sync(2) or syncfs(2) of the store had no effect: "
+                                + why + ".");
+        return Stream.concat(calls, sync).toList();
     }
 
     /** Returns sentences to follow the text of a failure. The result may be empty. */

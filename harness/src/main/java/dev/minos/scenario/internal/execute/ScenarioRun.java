@@ -237,7 +237,7 @@ public final class ScenarioRun {
                 ForwardingSystem.find(system, FigureSource.class).filter(one -> earlier.isEmpty());
         History history = observed.history();
 
-        disks = DiskLimits.of(system);
+        disks = DiskLimits.of(system, observed.faults());
         RunConditions conditions = new RunConditions(
                 execution.saturation(),
                 earlier,
@@ -316,8 +316,13 @@ public final class ScenarioRun {
         List<ModeResult> modes = modes(observed);
         Traffic traffic = FinishedRun.traffic(scenario.workload(), observed);
         FinishedRun run = new FinishedRun(
-                scenario, facts.policy(), observed, circumstances, modes, traffic, state.interrupted(), null);
+                scenario, facts.policy(), observed, circumstances, modes, traffic, state.interrupted(), null, null);
         RunVerdict verdict = Verdicts.of(modes, run.record(RunRules.judge(run)));
+        if (observed.voters().size() > 1 && verdict.notes().all().stream().anyMatch(run::isStallBehindProxies)) {
+            state.enter("repeating the stall in namespaces");
+            run = run.withStallDoubt(setup.systems().stallDoubt(facts.directory(), state::interrupted));
+            verdict = Verdicts.of(modes, run.record(RunRules.judge(run)));
+        }
         if (verdict.conclusion() == Conclusion.EXPECTED && observed.cluster().hadDiskFault()) {
             // Only a pass needs the experiment, which may start a cluster.
             run = run.withDiskDoubt(diskDoubt());

@@ -13,9 +13,11 @@ import dev.minos.scenario.internal.execute.reuse.ReusePolicy;
 import dev.minos.scenario.internal.execute.reuse.SharedCluster;
 import dev.minos.scenario.internal.explain.JUnitXml;
 import dev.minos.scenario.internal.judge.service.Availability;
+import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.judge.stored.RunJson;
 import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import dev.minos.scenario.internal.record.AtomicFiles;
+import dev.minos.scenario.internal.record.DirectoryLock;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.record.RunRecord;
 import dev.minos.system.internal.spi.SystemFileException;
@@ -96,7 +98,7 @@ public final class SuiteRun {
      *     not fit its store
      */
     public List<RunResult> run() throws IOException, InterruptedException {
-        try {
+        try (DirectoryLock lock = DirectoryLock.take(directory.path())) {
             runAll();
         } finally {
             stopSharedCluster();
@@ -110,6 +112,7 @@ public final class SuiteRun {
     private void runAll() throws IOException, InterruptedException {
         Instant started = Instant.now();
         long startedNanos = System.nanoTime();
+        store(started, 0);
         for (Scenario scenario : suite.scenarios()) {
             boolean sharesWithNext = sharesWithNext(results.size());
             chooseCluster(scenario, sharesWithNext);
@@ -118,20 +121,24 @@ public final class SuiteRun {
                 stopSharedCluster();
             }
             results.add(result);
+            interrupted |= mismatch != null;
             if (mismatch == null) {
                 onResult.accept(result);
             }
-            long millis = Duration.ofNanos(System.nanoTime() - startedNanos).toMillis();
+            store(started, Duration.ofNanos(System.nanoTime() - startedNanos).toMillis());
+        }
+        if (mismatch != null) {
+            throw mismatch;
+        }
+    }
+
+    private void store(Instant started, long millis) {
+        if (!isOne()) {
             RunJson.SuiteFacts facts =
                     new RunJson.SuiteFacts(setup.seed(), started.toString(), millis, setup.command());
-            if (!isOne()) {
-                write(directory.suite(), RunJson.suite(suite, facts, results));
-            }
-            write(directory.junit(), JUnitXml.of(suite.name(), withUnfinished(), suite.skipped()));
-            if (mismatch != null) {
-                throw mismatch;
-            }
+            write(directory.suite(), RunJson.suite(suite, facts, results));
         }
+        write(directory.junit(), JUnitXml.of(suite.name(), withUnfinished(), suite.skipped()));
     }
 
     /**
@@ -141,7 +148,7 @@ public final class SuiteRun {
     private List<RunResult> withUnfinished() {
         Stream<RunResult> unfinished = suite.scenarios().stream()
                 .skip(results.size())
-                .map(one -> result(one, directory.path(), Conclusion.UNKNOWN, "Not run: the suite has not ended."));
+                .map(one -> result(one, directory.path(), Conclusion.UNKNOWN, RecordedRun.NOT_RUN));
         return Stream.concat(results.stream(), unfinished).toList();
     }
 

@@ -123,6 +123,19 @@ public final class Reproducer {
         return within(budget, budget.candidates(), originals.scenario().name() + "-shrunk");
     }
 
+    /** Returns whether one run of a scenario, on a fresh cluster, shows the failure. */
+    public boolean recursIn(Scenario scenario) throws IOException, InterruptedException {
+        try (ClusterTrials trials =
+                new ClusterTrials(any -> scenario, sought, place, new Budget(Budget.NO_TIME_LIMIT, 1, 0))) {
+            current = trials;
+            return !interrupted && trials.fresh(originals.untried()).fails();
+        } catch (Trials.Stopped e) {
+            return false;
+        } finally {
+            current = null;
+        }
+    }
+
     private Reproduction within(Budget budget, int candidates, String name) throws IOException, InterruptedException {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Threads.named("shrink-budget"));
         try (ClusterTrials trials = new ClusterTrials(candidate -> scenario(name, candidate), sought, place, budget)) {

@@ -22,6 +22,7 @@ public final class TraitNames {
     private static final String TOLERATES = "tolerates-";
     private static final String MAX_VALUE = "max-value-";
     private static final String MIN_TTL = "min-ttl-";
+    private static final String RECOVER_WITHIN = "recover-within-";
 
     private TraitNames() {}
 
@@ -94,7 +95,21 @@ public final class TraitNames {
 
     /** The shortest TTL that these names declare; null if they declare none. */
     public static @Nullable Duration minTtl(Set<Capability> declared) {
-        return take(new HashSet<>(declared), MIN_TTL, "\\d{1,18}")
+        return longest(declared, MIN_TTL);
+    }
+
+    /** Returns the name of a store whose outages may last this long. It stays among the capabilities. */
+    public static Capability recoverWithin(Duration bound) {
+        return new Capability(RECOVER_WITHIN + bound.toMillis());
+    }
+
+    /** Returns the longest outage that these names allow, or null if they declare none. */
+    public static @Nullable Duration recoverWithin(Set<Capability> declared) {
+        return longest(declared, RECOVER_WITHIN);
+    }
+
+    private static @Nullable Duration longest(Set<Capability> declared, String prefix) {
+        return take(new HashSet<>(declared), prefix, "\\d{1,18}")
                 .map(millis -> Duration.ofMillis(Long.parseLong(millis)))
                 .max(Duration::compareTo)
                 .orElse(null);

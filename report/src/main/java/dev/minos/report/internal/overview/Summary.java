@@ -7,6 +7,7 @@ import dev.minos.report.internal.section.ModeComparison;
 import dev.minos.report.internal.section.RunOverview;
 import dev.minos.report.internal.section.VerdictMarkup;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.judge.stored.Standing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,6 +19,7 @@ public final class Summary {
     private static final int MAX_HEADLINE = 160;
 
     private final List<RunOverview> runs;
+    private final Standing standing;
 
     private record Headline(String title, String detail) {
         static Headline of(String text) {
@@ -31,12 +33,13 @@ public final class Summary {
     }
 
     /** @param runs at least one */
-    public Summary(List<RunOverview> runs) {
+    public Summary(List<RunOverview> runs, Standing standing) {
+        this.standing = standing;
         this.runs = List.copyOf(runs);
     }
 
     public Conclusion outcome() {
-        return Conclusion.worst(
+        return standing.outcome(
                 runs.stream().map(run -> run.judgement().conclusion()).toList());
     }
 
@@ -54,7 +57,7 @@ public final class Summary {
                 """,
                 outcome.text(),
                 Formats.mark(outcome),
-                Formats.outcome(outcome),
+                standing.word(outcome),
                 headline.title(),
                 Markup.when(runs.size() == 1, runs.get(0).basis()),
                 Markup.when(!headline.detail().isEmpty(), Markup.of("<p>{}</p>", headline.detail())),
@@ -138,6 +141,9 @@ public final class Summary {
     }
 
     private String heading() {
+        if (!standing.hasEnded() && outcome() == Conclusion.UNKNOWN) {
+            return standing.sentence();
+        }
         if (runs.size() == 1) {
             RunOverview only = runs.get(0);
             String sentence = only.judgement().sentence();

@@ -6,6 +6,7 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.judge.stored.RunInfo;
+import dev.minos.scenario.internal.judge.stored.Standing;
 import dev.minos.scenario.internal.judge.verdict.ModeStatus;
 import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import dev.minos.scenario.internal.record.RunFiles;
@@ -17,19 +18,32 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists all runs, suites and searches below a directory, newest first. It reads only their small files. */
-public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> searches) {
+/** Lists all runs, suites and searches below a directory, newest first. The class is thread-safe. */
+public final class RunsIndex {
+    private final Path root;
+    private final Function<Path, Optional<ListedSearch>> searches;
+
+    /** The verdicts of killed runs, whose histories must be checked for them. */
+    private final Map<Path, RunVerdict> ofKilledRuns = new ConcurrentHashMap<>();
+
+    public RunsIndex(Path root, Function<Path, Optional<ListedSearch>> searches) {
+        this.root = root;
+        this.searches = searches;
+    }
+
     /**
      * One run, suite or search.
      *
      * @param path relative to the root, with slashes
      * @param verdict the outcome in the words of the terminal
-     * @param sentence the result of a search, which has no modes
+     * @param sentence the result of a search, or how far an unfinished suite has come
      * @param answersPerSecond -1 if the run has no page yet
      * @param silenceMillis the longest time without a served write; -1 if unknown
      */
@@ -44,14 +58,19 @@ public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> search
             String sentence,
             double answersPerSecond,
             double silenceMillis) {
-        /** Creates the entry of a suite, or of a run whose files are damaged. */
-        Entry(String path, String name, String started, Conclusion outcome) {
-            this(path, name, "", started, outcome, RunVerdict.outcome(outcome), List.of(), "", -1, -1);
-        }
-
-        public static Entry ofSearch(String path, String system, String started, Conclusion outcome, String sentence) {
+        /** Creates the entry of a directory whose files are damaged. */
+        static Entry damaged(String path, String name, String why) {
             return new Entry(
-                    path, "search", system, started, outcome, RunVerdict.outcome(outcome), List.of(), sentence, -1, -1);
+                    path,
+                    name,
+                    "",
+                    "",
+                    Conclusion.UNKNOWN,
+                    RunVerdict.outcome(Conclusion.UNKNOWN),
+                    List.of(),
+                    why,
+                    -1,
+                    -1);
         }
 
         boolean matches(Filter filter) {
@@ -105,15 +124,17 @@ public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> search
             addRun(entries, directory);
             return;
         }
-        entries.add(search.isPresent() ? search(search.get(), relative(directory)) : suite(directory));
-        directories(directory).forEach(run -> addRun(entries, run));
+        List<Entry> runs = new ArrayList<>();
+        directories(directory).forEach(run -> addRun(runs, run));
+        entries.add(search.isPresent() ? search(search.get(), relative(directory)) : suite(directory, runs));
+        entries.addAll(runs);
     }
 
     private static Entry search(ListedSearch search, String path) {
         try {
             return search.entry(path);
         } catch (IOException e) {
-            return Entry.ofSearch(path, "", "", Conclusion.UNKNOWN, String.valueOf(e.getMessage()));
+            return Entry.damaged(path, "search", String.valueOf(e.getMessage()));
         }
     }
 
@@ -127,7 +148,7 @@ public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> search
         try {
             RecordedRun recorded = new RecordedRun(run);
             RunInfo info = recorded.info();
-            RunVerdict judgement = recorded.stored();
+            RunVerdict judgement = verdict(recorded);
             JsonNode summary = RunFiles.object(run.resolve(RunDirectories.SUMMARY));
             return new Entry(
                     relative(run),
@@ -135,7 +156,9 @@ public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> search
                     info.system(),
                     info.started(),
                     judgement.conclusion(),
-                    judgement.outcome(),
+                    recorded.isFinished()
+                            ? judgement.outcome()
+                            : recorded.standing().word(judgement.conclusion()),
                     info.inOrder(judgement).stream()
                             .map(mode -> new Mode(mode, judgement.status(mode)))
                             .toList(),
@@ -143,22 +166,43 @@ public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> search
                     summary.path("answersPerSecond").asDouble(-1),
                     summary.path("longestWriteSilenceMillis").asDouble(-1));
         } catch (IOException e) {
-            return new Entry(relative(run), String.valueOf(run.getFileName()), "", Conclusion.UNKNOWN);
+            return Entry.damaged(relative(run), String.valueOf(run.getFileName()), "");
         }
     }
 
-    private Entry suite(Path suite) {
+    private RunVerdict verdict(RecordedRun run) throws IOException {
+        if (run.standing().state() != Standing.State.KILLED) {
+            return run.stored();
+        }
+        RunVerdict known = ofKilledRuns.get(run.files().path());
+        RunVerdict verdict = known == null ? run.verdict() : known;
+        ofKilledRuns.put(run.files().path(), verdict);
+        return verdict;
+    }
+
+    private Entry suite(Path suite, List<Entry> runs) {
         String name = String.valueOf(suite.getFileName());
         try {
+            Standing standing = Standing.of(suite);
             JsonNode json = RunFiles.object(suite.resolve("suite.json"));
-            Conclusion outcome = RunFiles.named(json.path("outcome"), Conclusion.UNKNOWN);
+            // The stored outcome also covers the runs that have been deleted.
+            Conclusion stored = RunFiles.named(json.path("outcome"), Conclusion.UNKNOWN);
+            Conclusion outcome = standing.outcome(
+                    Stream.concat(Stream.of(stored), runs.stream().map(Entry::outcome))
+                            .toList());
             return new Entry(
                     relative(suite),
                     "suite " + json.path("suite").asText(name),
+                    "",
                     json.path("started").asText(""),
-                    outcome);
+                    outcome,
+                    standing.word(outcome),
+                    List.of(),
+                    standing.sentence(),
+                    -1,
+                    -1);
         } catch (IOException | IllegalArgumentException e) {
-            return new Entry(relative(suite), "suite " + name, "", Conclusion.UNKNOWN);
+            return Entry.damaged(relative(suite), "suite " + name, "");
         }
     }
 

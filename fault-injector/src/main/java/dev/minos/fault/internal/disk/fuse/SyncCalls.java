@@ -22,10 +22,9 @@ import org.jspecify.annotations.Nullable;
  * trap cannot be removed. Safe for use by many threads.
  */
 public final class SyncCalls {
-    private static final String INTERRUPTED =
-            "sync(2) or syncfs(2) amid signals (Minos intercepts both with seccomp, and a"
-                    + " signal interrupted one on some node; unlike on Linux, it then returns EINTR and syncs nothing, unless the"
-                    + " handler has SA_RESTART)";
+    static final String INTERRUPTED = "sync(2) or syncfs(2) amid signals (Minos intercepts both with seccomp, and a"
+            + " signal interrupted one on some node; unlike on Linux, it then returns EINTR and syncs nothing, unless the"
+            + " handler has SA_RESTART)";
     private static final String ELSEWHERE =
             "syncfs(2) on another file system than that of the node's directory (Minos intercepts the call, and"
                     + " does not sync the data directory for it)";
@@ -36,15 +35,22 @@ public final class SyncCalls {
 
     private SyncCalls() {}
 
-    /** False if the calls cannot be intercepted here. It applies to the processes that this one starts from now on. */
-    public static synchronized boolean deliverTo(WholeDiskSync disk) {
-        SyncTrap installed = trap == null ? SyncTrap.install() : null;
-        if (installed != null) {
-            trap = installed;
-            Threads.start("minos-disk-sync", () -> serve(installed));
+    /**
+     * Applies to the processes that this one starts from now on. Returns why the calls cannot be intercepted here, or
+     * null if they are.
+     */
+    public static synchronized @Nullable String deliverTo(WholeDiskSync disk) {
+        try {
+            if (trap == null) {
+                SyncTrap installed = SyncTrap.install();
+                trap = installed;
+                Threads.start("minos-disk-sync", () -> serve(installed));
+            }
+            DISKS.add(disk);
+            return null;
+        } catch (IOException refused) {
+            return refused.getMessage();
         }
-        DISKS.add(disk);
-        return trap != null;
     }
 
     public static void forget(WholeDiskSync disk) {

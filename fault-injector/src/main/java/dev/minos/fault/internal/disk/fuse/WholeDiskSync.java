@@ -75,7 +75,13 @@ public final class WholeDiskSync {
         lock.lock();
         try {
             // The call of a killed process must not sync what its successor has written.
-            if (!trap.isWaiting(call) || (call.descriptor() != null && fails())) {
+            if (!trap.isWaiting(call)) {
+                if (trap.isInterrupted(call)) {
+                    operations.unsupported(SyncCalls.INTERRUPTED);
+                }
+                return false;
+            }
+            if (call.descriptor() != null && fails()) {
                 return false;
             }
             tree.sync();

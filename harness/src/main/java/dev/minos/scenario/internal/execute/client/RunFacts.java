@@ -9,9 +9,13 @@ import dev.minos.scenario.internal.record.RunOrigin;
 import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.StoreTraits;
+import dev.minos.system.internal.spi.TraitNames;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is certain of a run before it begins.
@@ -20,15 +24,31 @@ import java.util.function.LongSupplier;
  */
 public record RunFacts(
         Scenario scenario, RunOrigin origin, RunDirectory directory, Instant started, LongSupplier clock) {
-    /** Returns a copy whose scenario has the read modes that the system declares, each with clients of its own. */
+    /**
+     * Returns a copy whose scenario has the system's liveness bound and its read modes, each with clients of its own.
+     */
     public RunFacts on(SystemUnderTest system) {
-        List<ReadMode> modes = StoreTraits.of(system)
-                .modesFor(system.readModes(), scenario.workload().kind().needs());
-        Scenario bound = ScenarioBuilder.of(
-                scenario,
-                draft -> draft.workload = ModeClients.separate(
-                        draft.workload.on(claims(modes)), system.nodes().size()));
-        return with(bound);
+        StoreTraits traits = StoreTraits.of(system);
+        List<ReadMode> modes =
+                traits.modesFor(system.readModes(), scenario.workload().kind().needs());
+        return with(ScenarioBuilder.of(scenario, draft -> {
+            draft.workload = ModeClients.separate(
+                    draft.workload.on(claims(modes)), system.nodes().size());
+            draft.timing =
+                    draft.timing.withRecoverWithin(livenessBound(TraitNames.recoverWithin(traits.capabilities())));
+        }));
+    }
+
+    /** A bound that the scenario's author has stated replaces the store's. A generated scenario can only extend it. */
+    private Duration livenessBound(@Nullable Duration promised) {
+        Duration own = scenario.timing().recoverWithin();
+        if (promised == null) {
+            return own;
+        }
+        if (!scenario.timing().statesRecovery()) {
+            return promised;
+        }
+        return scenario.generated() ? Collections.max(List.of(own, promised)) : own;
     }
 
     public RunFacts with(Scenario other) {

@@ -316,15 +316,9 @@ public final class Conditions {
         return List.copyOf(missed);
     }
 
-    /**
-     * Returns the times without a leader in which no service is owed. A fault that is held for a slow failover must not
-     * make the store fail for a stall, under a default deadline that its owner never chose.
-     */
+    /** Returns the times without a leader, if the store never fails over and so owes no service in them. */
     public List<FaultSpan> excused() {
-        boolean isBounded = has(Capability.MINOS_NODE) || scenario.timing().statesRecovery();
-        return !promises.failsOver() || (scenario.asksFor(Kind.FAILOVER) && !isBounded)
-                ? situations.vacancies()
-                : List.of();
+        return promises.failsOver() ? List.of() : situations.vacancies();
     }
 
     private @Nullable String whyNoFailover() {

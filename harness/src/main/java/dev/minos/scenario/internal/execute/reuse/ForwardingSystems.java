@@ -41,6 +41,11 @@ public abstract class ForwardingSystems implements Systems {
     }
 
     @Override
+    public @Nullable String stallDoubt(RunDirectory run, BooleanSupplier stopped) throws IOException {
+        return systems.stallDoubt(run, stopped);
+    }
+
+    @Override
     public void whenStarted(SystemUnderTest system, BooleanSupplier stopped) throws IOException {
         systems.whenStarted(system, stopped);
     }

@@ -41,6 +41,16 @@ public interface Systems {
     }
 
     /**
+     * Returns why a stall behind Minos' proxies need not be the store's, as a clause; null if it is. The call may run the
+     * scenario again.
+     *
+     * @param run the directory of the run that stalled
+     */
+    default @Nullable String stallDoubt(RunDirectory run, BooleanSupplier stopped) throws IOException {
+        return null;
+    }
+
+    /**
      * Is called when a cluster is ready, before any client starts. An exception ends the run.
      *
      * @param stopped whether the user has stopped the run

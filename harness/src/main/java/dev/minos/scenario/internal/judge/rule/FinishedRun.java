@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.judge.rule;
 
+import dev.minos.fault.internal.language.Impact;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Window;
@@ -11,6 +12,8 @@ import dev.minos.scenario.internal.judge.service.Observed;
 import dev.minos.scenario.internal.judge.service.RunningTally;
 import dev.minos.scenario.internal.judge.service.Traffic;
 import dev.minos.scenario.internal.judge.service.TrafficCount;
+import dev.minos.scenario.internal.record.Clause;
+import dev.minos.scenario.internal.record.Note;
 import dev.minos.scenario.internal.record.Notes;
 import dev.minos.scenario.internal.record.RunConditions;
 import dev.minos.scenario.internal.record.RunRecord;
@@ -23,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * All that the rules may look at. It is complete before any of them runs, so none of them reads a file or asks a node.
  *
  * @param diskDoubt why the run's disk faults may have missed the store's data; null if nothing suggests that
+ * @param stallDoubt why the run's stalls behind proxies need not be the store's; null if nothing suggests that
  */
 public record FinishedRun(
         Scenario scenario,
@@ -32,7 +36,8 @@ public record FinishedRun(
         List<ModeResult> modes,
         Traffic traffic,
         boolean interrupted,
-        @Nullable String diskDoubt) {
+        @Nullable String diskDoubt,
+        @Nullable String stallDoubt) {
     /**
      * What is known of the system and the machine.
      *
@@ -61,7 +66,28 @@ public record FinishedRun(
     }
 
     public FinishedRun withDiskDoubt(@Nullable String doubt) {
-        return new FinishedRun(scenario, policy, observed, circumstances, modes, traffic, interrupted, doubt);
+        return new FinishedRun(
+                scenario, policy, observed, circumstances, modes, traffic, interrupted, doubt, stallDoubt);
+    }
+
+    public FinishedRun withStallDoubt(@Nullable String doubt) {
+        return new FinishedRun(
+                scenario, policy, observed, circumstances, modes, traffic, interrupted, diskDoubt, doubt);
+    }
+
+    /** Returns whether a note is a stall in which a fault had taken a node away from peers that reach it by proxies. */
+    public boolean isStallBehindProxies(Note note) {
+        boolean isStall = note.effect() == Note.Effect.STORE_FAILED && note.kind() == Clause.Kind.STALL;
+        if (!isStall || observed.linkBytes() == Observed.NOT_COUNTED) {
+            return false;
+        }
+        return observed.faults().stream()
+                .filter(fault -> fault.impact() == Impact.CUTS_LINKS || fault.impact() == Impact.ENDS)
+                .anyMatch(fault -> fault.possible()
+                                .overlap(
+                                        note.details().fromNanos(),
+                                        note.details().toNanos())
+                        > 0);
     }
 
     ClusterFacts cluster() {

@@ -6,6 +6,7 @@ import dev.minos.scenario.internal.judge.service.Observed;
 import dev.minos.scenario.internal.judge.service.RunningTally;
 import dev.minos.scenario.internal.record.Checks;
 import dev.minos.scenario.internal.record.Clause;
+import dev.minos.scenario.internal.record.Note;
 import dev.minos.scenario.internal.record.Note.Effect;
 import dev.minos.scenario.internal.record.Notes;
 import dev.minos.scenario.internal.record.baseline.LoadFit;
@@ -49,8 +50,17 @@ final class ServiceRules {
         if (observed.begunNanos() == 0 || (run.interrupted() && rule.isAsserted())) {
             return Notes.NONE.asCheck(Checks.LIVENESS, FinalResults.INTERRUPTED);
         }
-        return rule.listed(Liveness.of(
-                observed, run.scenario().workload(), rule, run.circumstances().outages()));
+        Notes stalls = Liveness.of(
+                observed, run.scenario().workload(), rule, run.circumstances().outages());
+        return rule.listed(new Notes(
+                stalls.all().stream().map(note -> unlessOfProxies(run, note)).toList()));
+    }
+
+    private static Note unlessOfProxies(FinishedRun run, Note note) {
+        return run.stallDoubt() != null && run.isStallBehindProxies(note)
+                ? Effect.UNTESTED.of(
+                        note.kind().saying(note.sentence() + "; inconclusive, because " + run.stallDoubt()))
+                : note;
     }
 
     static Notes overload(FinishedRun run) {

@@ -5,6 +5,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Impact;
 import dev.minos.fault.internal.language.Targets;
+import dev.minos.fault.internal.support.Durations;
 import dev.minos.history.History;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
@@ -88,6 +89,11 @@ public final class Liveness {
                             LockLease.of(
                                     scenario.workload().kind(),
                                     TraitNames.minTtl(StoreTraits.of(system).capabilities())));
+        }
+
+        /** Returns the key that sets the bound: that of the scenario if it states one, or else that of the system file. */
+        String setting() {
+            return outlastsSlowNodes ? "recover-within" : "promises.recover-within";
         }
 
         /** Returns the stalls as the result of the liveness check, which says so if liveness could not be checked. */
@@ -366,8 +372,8 @@ public final class Liveness {
                 Phrases.seconds(fromNanos),
                 Phrases.seconds(toNanos),
                 rule.isAsserted()
-                        ? ", although " + rule.promises().condition() + " all the time (allowed: "
-                                + rule.bound().toMillis() / 1e3 + " s)"
+                        ? ", although " + rule.promises().condition() + " all the time ('" + rule.setting()
+                                + "' allows " + Durations.text(rule.bound()) + ")"
                         : "");
         String silence = silentNanos == 0
                 ? ""

@@ -15,6 +15,7 @@ import dev.minos.scenario.internal.judge.mode.Judge;
 import dev.minos.scenario.internal.judge.service.Availability;
 import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import dev.minos.scenario.internal.judge.verdict.Verdicts;
+import dev.minos.scenario.internal.record.DirectoryLock;
 import dev.minos.scenario.internal.record.Note.Effect;
 import dev.minos.scenario.internal.record.Notes;
 import dev.minos.scenario.internal.record.RunDirectory;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +45,12 @@ public final class RecordedRun {
     /** The file with the warnings of the preflight, one a line. */
     public static final String WARNINGS = "warnings.txt";
 
+    /** The verdict on a scenario that its suite has not begun. */
+    public static final String NOT_RUN = "Not run: the suite has not ended.";
+
     private final RunDirectory directory;
     private final boolean exists;
+    private final Standing standing;
     private final RunInfo run;
     /** Missing if the run was killed. */
     private final JsonNode verdict;
@@ -60,8 +66,10 @@ public final class RecordedRun {
     public RecordedRun(Path path) throws IOException {
         directory = new RunDirectory(path);
         exists = Files.isDirectory(path);
+        boolean isLocked = DirectoryLock.isHeld(path) || isInRunningSuite(path);
         run = RunInfo.read(path);
         verdict = Files.exists(directory.verdict()) ? RunFiles.object(directory.verdict()) : listed(path);
+        standing = new Standing(Standing.State.of(isLocked, !verdict.isMissingNode()), "run", "");
         Path reading = directory.run();
         try {
             expectations = run.expectations();
@@ -72,11 +80,20 @@ public final class RecordedRun {
             reading = directory.verdict();
             stored = verdict.isMissingNode()
                     ? new RunVerdict(
-                            Conclusion.UNKNOWN, Cause.INTERRUPTED, "The run did not finish.", List.of(), RunRecord.NONE)
+                            Conclusion.UNKNOWN,
+                            Cause.INTERRUPTED,
+                            exists ? standing.sentence() : NOT_RUN,
+                            List.of(),
+                            RunRecord.NONE)
                     : new VerdictReader(nodeLocal).read(verdict);
         } catch (IllegalArgumentException e) {
             throw new HistoryFormatException(reading.toString(), 1, String.valueOf(e.getMessage()));
         }
+    }
+
+    private static boolean isInRunningSuite(Path path) throws IOException {
+        Path parent = path.toAbsolutePath().normalize().resolveSibling("");
+        return Files.exists(new RunDirectory(parent).suite()) && DirectoryLock.isHeld(parent);
     }
 
     /** Returns whether Minos wrote the directory's {@code run.json}. Other tools use that name too. */
@@ -90,7 +107,7 @@ public final class RecordedRun {
             // RunInfo loads the workloads and YAML, which takes longer than the check of a short history.
             return Files.isRegularFile(files.run()) && RunInfo.read(path).isOurs();
         } catch (HistoryFormatException | IllegalArgumentException foreign) {
-            return Files.exists(files.verdict()) && hasVerdict(path);
+            return hasOutcome(path);
         }
     }
 
@@ -100,8 +117,9 @@ public final class RecordedRun {
      */
     public static List<Path> ofSuite(Path suite) throws IOException {
         JsonNode json = RunFiles.object(new RunDirectory(suite).suite());
-        return RunFiles.values(json.path("scenarios"))
-                .map(scenario -> scenario.path("directory").asText())
+        Stream<String> ended = RunFiles.values(json.path("scenarios"))
+                .map(scenario -> scenario.path("directory").asText());
+        return Stream.concat(ended, RunFiles.texts(json.path("pending")).stream())
                 .filter(name -> name.matches("\\w[\\w.-]*"))
                 .map(suite::resolve)
                 .toList();
@@ -114,10 +132,16 @@ public final class RecordedRun {
                 .toList();
     }
 
-    /** Returns whether a run left a verdict, in its directory or in its suite's list. */
-    public static boolean hasVerdict(Path path) throws IOException {
-        return RunFiles.object(new RunDirectory(path).verdict()).has("outcome")
-                || !listed(path).isMissingNode();
+    /** Returns whether a directory is that of a run, even of one that has written no file or has been deleted. */
+    public static boolean isOfRun(Path path) throws IOException {
+        Path absolute = path.toAbsolutePath().normalize();
+        return isRun(path)
+                || hasOutcome(path)
+                || ofSuite(absolute.resolveSibling("")).contains(absolute);
+    }
+
+    private static boolean hasOutcome(Path path) throws IOException {
+        return RunFiles.object(new RunDirectory(path).verdict()).has("outcome");
     }
 
     private static JsonNode listed(Path path) throws IOException {
@@ -132,6 +156,10 @@ public final class RecordedRun {
 
     public RunDirectory files() {
         return directory;
+    }
+
+    public Standing standing() {
+        return standing;
     }
 
     public RunInfo info() {

@@ -185,9 +185,8 @@ public final class RunJson {
     public static String suite(Suite suite, SuiteFacts facts, List<RunResult> results) {
         ObjectNode root = JSON.createObjectNode();
         boolean isFinished = results.size() == suite.scenarios().size();
-        Conclusion soFar =
-                Conclusion.worst(results.stream().map(RunResult::conclusion).toList());
-        Conclusion worst = isFinished ? soFar : Conclusion.worst(List.of(soFar, Conclusion.UNKNOWN));
+        Conclusion worst = Standing.State.of(true, isFinished)
+                .outcome(results.stream().map(RunResult::conclusion).toList());
         root.put("suite", suite.name())
                 .put("description", suite.description())
                 .put("seed", facts.seed())
@@ -209,6 +208,9 @@ public final class RunJson {
                     .put("sentence", result.sentence())
                     .put("millis", result.took().toMillis());
         }
+        suite.scenarios().stream()
+                .skip(results.size())
+                .forEach(one -> root.withArrayProperty("pending").add(one.name()));
         return pretty(root);
     }
 

@@ -112,6 +112,6 @@ public final class FinishedRuns {
                 List.of(),
                 new LoadFit(scenario.workload(), "", ""));
         return RunRules.judge(new FinishedRun(
-                scenario, RunPolicy.of(scenario), observed, around, List.of(), traffic, interrupted, null));
+                scenario, RunPolicy.of(scenario), observed, around, List.of(), traffic, interrupted, null, null));
     }
 }
