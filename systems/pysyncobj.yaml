@@ -4,7 +4,8 @@
 name: pysyncobj
 description: A dictionary replicated by PySyncObj; consistent reads go through its log, stale ones do not.
 # With a journal file, it is held to the promises of Raft.
-promises: {serves: majority, survives: [failover, crash, power-failure]}
+# After a partition, a node may need more than 10 s to connect again.
+promises: {serves: majority, survives: [failover, crash, power-failure], recover-within: 30s}
 network: namespace
 peers: {each: '{raft}', separator: ' '}
 program: /usr/bin/python3

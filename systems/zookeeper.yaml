@@ -5,7 +5,8 @@ name: zookeeper
 max-value: 1000KiB
 description: ZooKeeper; reads are plain, after a sync, or after a write that a quorum acknowledges.
 # A quorum has synced a write before it is acknowledged (forceSync, on by default).
-promises: {serves: majority, survives: [failover, crash, power-failure]}
+# A failover takes more than 10 s if the leader falls silent.
+promises: {serves: majority, survives: [failover, crash, power-failure], recover-within: 30s}
 driver: zookeeper
 compose: {port: 2181, other-ports: {quorum: 2888, election: 3888}}
 network: namespace

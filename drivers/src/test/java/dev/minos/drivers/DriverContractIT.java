@@ -12,7 +12,7 @@ import dev.minos.history.History;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.internal.execute.Progress;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.execute.reuse.Systems;
 import dev.minos.scenario.internal.record.RunDirectory;
@@ -20,8 +20,6 @@ import dev.minos.system.Rig;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.described.SystemFile;
 import dev.minos.testing.TakesLong;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -165,7 +163,7 @@ final class DriverContractIT {
             server.listen(driver, system.httpOf("n1"));
             return system;
         };
-        Progress.Display display = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        Console display = Console.silent();
         return new ScenarioRun(
                         ScenarioFile.parse("contract.yaml", SCENARIO + condition),
                         new ScenarioRun.Setup(1, null, "test", systems, display),

@@ -18,7 +18,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.ReadOptions;
 import dev.minos.scenario.internal.describe.Reason;
 import dev.minos.scenario.internal.describe.workload.WorkloadKinds;
-import dev.minos.scenario.internal.execute.Progress;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.execute.client.ClientContext;
 import dev.minos.scenario.internal.explain.JUnitXml;
@@ -34,8 +34,6 @@ import dev.minos.testing.harness.FakeSystem;
 import dev.minos.yaml.FileMistakeException;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -352,7 +350,7 @@ public final class OutsideWorkloadTest {
     }
 
     private RunResult run(String scenario) throws Exception {
-        Progress.Display display = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        Console display = Console.silent();
         ScenarioRun.Setup setup = new ScenarioRun.Setup(1, null, "test", (any, run) -> store(), display);
         RunDirectory run = new RunDirectory(Files.createTempDirectory(directory, "run"));
         return new ScenarioRun(ScenarioFile.parse("f.yaml", scenario), setup, run).run();

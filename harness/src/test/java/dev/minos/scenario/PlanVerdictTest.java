@@ -11,7 +11,7 @@ import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.fault.internal.support.Waiting;
-import dev.minos.scenario.internal.execute.Progress;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.execute.RunView;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.record.RunDirectory;
@@ -21,8 +21,6 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -184,7 +182,7 @@ final class PlanVerdictTest {
     }
 
     private RunResult run(int healsUntilElection, String lines, Consumer<RunView> watcher) throws Exception {
-        Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        Console silent = Console.silent();
         ScenarioRun.Setup setup =
                 new ScenarioRun.Setup(1, null, "test", (scenario, run) -> new Store(healsUntilElection), silent);
         return new ScenarioRun(

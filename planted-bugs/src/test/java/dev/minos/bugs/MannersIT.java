@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,7 +108,9 @@ final class MannersIT {
             assumeFalse(output.contains("cannot be injected"), output);
         }
         assertEquals(1, exit, output);
-        assertTrue(output.matches("(?si).*\nhunt: [^\n]*(" + bug.symptom() + ").*"), output);
+        String verdict =
+                new RecordedRun(directory.resolve("runs/latest")).verdict().sentence();
+        assertTrue(verdict.matches("(?si).*(" + bug.symptom() + ").*"), verdict + "\n" + output);
     }
 
     private int minos(Manners manners, String mistake, String... words) throws IOException, InterruptedException {

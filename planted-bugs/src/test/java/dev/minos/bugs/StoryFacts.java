@@ -17,15 +17,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks the lines of a story against the raw files of a run of three nodes, without the classes that read them. */
 final class StoryFacts {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final long ROUNDING_NANOS = 5_000_001;
+    private static final String NODES = "(n\\d(?:(?:,| and) n\\d)*)";
+    private static final String OPERATION =
+            "(?<node>n\\d)(?<leader>, the leader,)? (?<verb>acknowledges|rejects|gets|returns) (?<what>.*)";
+    private static final Map<String, String> FAULTS =
+            Map.of("killed", "kill", "paused", "pause", "power", "unsync-drop");
 
     private final Path run;
     private final List<JsonNode> faults;
@@ -65,26 +70,15 @@ final class StoryFacts {
     void check(long nanos, String text) throws IOException {
         List<JsonNode> processes = lines("processes.jsonl");
         List<JsonNode> events = lines("events.jsonl");
-        boolean isKnown = ifIs(
-                        text,
-                        "(n\\d) (acknowledges|rejects|gets|returns (.*) to) #(\\d+), (.*)",
-                        line -> operation(nanos, line))
+        boolean isKnown = ifIs(text, OPERATION, line -> operation(nanos, line))
                 || ifIs(
                         text,
-                        "((?:n\\d leads in term \\d+; )*)(?:no fault is active|active: (.*))",
-                        line -> state(nanos, line))
+                        "(n\\d) reports that it leads in term (\\d+)(; it was .* during that write)?",
+                        line -> assertTrue(leads(latest(line.group(1), nanos), line.group(2))))
+                || ifIs(text, "(n\\d) reports term (\\d+), after term (\\d+)", line -> lowerTerm(nanos, line))
                 || ifIs(
                         text,
-                        "(n\\d) leads in term (\\d+)(?:; it was (down|cut off from n\\d) during #(\\d+))?",
-                        line -> leader(nanos, line))
-                || ifIs(text, "(n\\d): (.*); at (\\S+) s it had reported: (.*)", line -> twoStatuses(nanos, line))
-                || ifIs(
-                        text,
-                        "end of (.*)",
-                        line -> some(steps("healed", line.group(1)), step -> near(nanos, begun(step))))
-                || ifIs(
-                        text,
-                        "(n\\d) exits with code (\\d+)(; the end of its log has: .*)?",
+                        "(n\\d) exits with code (\\d+)",
                         line -> some(
                                 processes,
                                 exit -> near(nanos, time(exit))
@@ -92,8 +86,8 @@ final class StoryFacts {
                                         && is(exit, "code", line.group(2))))
                 || ifIs(
                         text,
-                        "(n\\d) logs a crash: (.*)",
-                        line -> assertTrue(log(line.group(1)).contains(line.group(2))))
+                        "(n\\d) logs a crash",
+                        line -> assertTrue(log(line.group(1)).contains("Traceback")))
                 || ifIs(
                         text,
                         "(n\\d) receives a snapshot",
@@ -102,63 +96,85 @@ final class StoryFacts {
                                 event -> near(nanos, time(event))
                                         && is(event, "node", line.group(1))
                                         && is(event, "event", "snapshot")))
+                || ifIs(text, NODES + " (?:is|are) cut off from " + NODES, line -> partition(nanos, line))
                 || ifIs(
                         text,
-                        "since (\\S+) s, (\\d+) of (\\d+) (?:(\\w+) reads|writes) were served.*",
-                        line -> service(nanos, line))
-                || ifIs(text, "(n\\d): (.*)", line -> status(latest(line.group(1), nanos), line.group(2)))
-                || text.matches("\\(\\d+ events are left out\\)")
+                        NODES + " (?:is|are|loses?) (killed|paused|power).*",
+                        line -> step(nanos, "installed", FAULTS.get(line.group(2)), line.group(1)))
                 || ifIs(
                         text,
-                        "([a-z-]+ [^(;]*?)(?: \\(.*\\))?(?:; in effect by (\\S+) s)?",
-                        line -> injection(nanos, line));
+                        NODES + " (restart|resume)s?",
+                        line -> step(
+                                nanos,
+                                "healed",
+                                line.group(2).equals("resume") ? "pause" : "kill|unsync-drop",
+                                line.group(1)))
+                || ifIs(text, "the partition heals", line -> step(nanos, "healed", "isolate|partition|cut", ""))
+                || ifIs(text, "fault: (.*)", line -> step(nanos, "installed", "\\S+", line.group(1)));
         assertTrue(isKnown, "a line of an unknown form");
     }
 
-    private void injection(long nanos, Matcher line) {
+    private void step(long nanos, String phase, String kinds, String nodes) {
         some(
-                steps("installed", line.group(1)),
-                step -> near(nanos, begun(step)) && (line.group(2) == null || near(nanos(line.group(2)), time(step))));
+                faults,
+                step -> is(step, "phase", phase)
+                        && step.path("fault").asText().matches("(" + kinds + ") .*")
+                        && begun(step) - ROUNDING_NANOS <= nanos
+                        && nanos <= time(step) + ROUNDING_NANOS
+                        && nodes(step.path("nodes").toString()).containsAll(nodes(nodes)));
+    }
+
+    private void partition(long nanos, Matcher line) {
+        for (String away : nodes(line.group(1))) {
+            for (String other : nodes(line.group(2))) {
+                some(
+                        faults,
+                        step -> is(step, "phase", "installed")
+                                && near(nanos, begun(step))
+                                && step.path("links").toString().contains(away + ">" + other));
+            }
+        }
+    }
+
+    private static List<String> nodes(String text) {
+        return Pattern.compile("n\\d")
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .toList();
     }
 
     private void operation(long nanos, Matcher line) {
-        Call call = call(line.group(4));
-        String type = Map.of("gets", "info", "rejects", "fail").getOrDefault(line.group(2), "ok");
-        assertEquals(type, call.response.path("type").asText());
-        assertTrue(near(nanos, type.equals("info") ? call.from() : call.to()));
-        assertEquals(call.node(), line.group(1));
-        if (line.group(3) != null) {
-            assertEquals(call.response.path("value").toString(), line.group(3).replace("no value", "null"));
+        String verb = line.group("verb");
+        String type = Map.of("gets", "info", "rejects", "fail").getOrDefault(verb, "ok");
+        Call call = calls.values().stream()
+                .filter(one -> is(one.response, "type", type) && one.node().equals(line.group("node")))
+                .filter(one -> nanos == (type.equals("info") ? one.from() : one.to()))
+                .findFirst()
+                .orElseGet(() -> fail("no record proves it"));
+        String what = line.group("what");
+        String key = call.request.path("key").asText();
+        if (is(call.request, "f", "read")) {
+            String value = call.response.path("value").isTextual()
+                    ? call.response.path("value").toString()
+                    : "no value";
+            assertTrue(
+                    what.startsWith(verb.equals("returns") ? value + " for " + key : "the read of " + key),
+                    call::toString);
+        } else {
+            assertTrue(what.contains(key), call::toString);
+            assertTrue(
+                    !is(call.request, "f", "write") || what.startsWith(key + " = " + call.request.path("value")),
+                    call::toString);
         }
-        String[] clauses = line.group(5).split("; ");
-        assertTrue(clauses[0].contains(call.request.path("f").asText() + " of "
-                + call.request.path("key").asText()));
-        if (is(call.request, "f", "write")) {
-            assertTrue(clauses[0].contains(" with " + call.request.path("value")));
+        if (line.group("leader") != null) {
+            assertTrue(is(latest(call.node(), call.from()), "role", "leader"));
         }
-        Stream.of(clauses)
-                .skip(1)
-                .forEach(clause -> assertTrue(
-                        ifIs(clause, "no later read shows #(\\d+)", claim -> neverRead(call(claim.group(1)), call))
-                                || ifIs(
-                                        clause,
-                                        "(?:no node|only (n\\d)) had an fsync between.*",
-                                        claim -> fsyncs(call, claim.group(1)))
-                                || ifIs(
-                                        clause,
-                                        "n\\d (reaches no majority)?(?: and )?(?:is (.*))?",
-                                        claim -> circumstances(call, claim)),
-                        clause));
-    }
-
-    private void neverRead(Call write, Call read) {
-        for (Call later : calls.values()) {
-            if (later.from() >= read.from()
-                    && is(later.request, "f", "read")
-                    && later.request.path("key").equals(write.request.path("key"))) {
-                assertTrue(!later.response.path("value").equals(write.request.path("value")), later::toString);
-            }
+        if (what.contains("reaches no majority")) {
+            assertTrue(Stream.of("n1", "n2", "n3")
+                    .allMatch(other -> other.equals(call.node()) || isAway(other, call.node(), call)));
         }
+        ifIs(what, ".* (?:without any fsync|after an fsync on only (n\\d)).*", claim -> fsyncs(call, claim.group(1)));
     }
 
     private void fsyncs(Call write, String only) {
@@ -173,30 +189,6 @@ final class StoryFacts {
         assertEquals(only == null ? Set.of() : Set.of(only), synced);
     }
 
-    private void circumstances(Call call, Matcher claim) {
-        if (claim.group(1) != null) {
-            List<String> others = Stream.of("n1", "n2", "n3")
-                    .filter(node -> !node.equals(call.node()))
-                    .toList();
-            assertTrue(others.stream().allMatch(other -> isAway(other, call.node(), call)));
-        }
-        if (claim.group(2) != null) {
-            List<JsonNode> own = statuses.stream()
-                    .filter(status -> is(status, "node", call.node()))
-                    .toList();
-            int first = (int) own.stream()
-                            .filter(status -> time(status) <= call.from())
-                            .count()
-                    - 1;
-            int last = (int)
-                    own.stream().filter(status -> time(status) <= call.to()).count();
-            for (JsonNode status : own.subList(Math.max(0, first), Math.min(own.size(), last + 1))) {
-                String role = status.path("role").asText() + " in term " + status.path("term");
-                assertTrue(status.has("error") || claim.group(2).contains(role), status::toString);
-            }
-        }
-    }
-
     /** Returns whether a fault kept a node down, or cut it off from another, during the whole call. */
     private boolean isAway(String node, String from, Call call) {
         return faults.stream()
@@ -209,59 +201,12 @@ final class StoryFacts {
                                 && step.path("links").toString().contains(from + ">" + node));
     }
 
-    private void state(long nanos, Matcher line) {
-        Pattern.compile("(n\\d) leads in term (\\d+)")
-                .matcher(line.group(1))
-                .results()
-                .forEach(leader -> assertTrue(leads(latest(leader.group(1), nanos), leader.group(2))));
-        Set<String> active = faults.stream()
-                .filter(step -> is(step, "phase", "installed") && begun(step) <= nanos)
-                .filter(step -> healing(step).allMatch(healed -> time(healed) > nanos))
-                .map(step -> step.path("fault").asText())
-                .collect(Collectors.toSet());
-        assertEquals(
-                active, line.group(2) == null ? Set.of() : Set.of(line.group(2).split("; ")));
-    }
-
-    private void leader(long nanos, Matcher line) {
-        assertTrue(leads(latest(line.group(1), nanos), line.group(2)));
-        if (line.group(3) != null) {
-            assertTrue(isAway(line.group(1), call(line.group(4)).node(), call(line.group(4))));
-        }
-    }
-
-    private void twoStatuses(long nanos, Matcher line) {
-        status(latest(line.group(1), nanos), line.group(2));
-        status(latest(line.group(1), nanos(line.group(3)) + ROUNDING_NANOS), line.group(4));
-    }
-
-    private static void status(JsonNode status, String told) {
-        assertTrue(told.contains(
-                status.path(status.has("error") ? "error" : "role").asText()));
-        Pattern.compile("(term|commit|applied) (\\d+)")
-                .matcher(told)
-                .results()
-                .forEach(number -> assertTrue(is(status, number.group(1), number.group(2))));
-    }
-
-    /** The start of the period is rounded, so the counts lie between those of its earliest and its latest start. */
-    private void service(long nanos, Matcher line) {
-        for (boolean onlyServed : List.of(true, false)) {
-            List<Long> starts = calls.values().stream()
-                    .filter(call -> call.to() < nanos && (!onlyServed || is(call.response, "type", "ok")))
-                    .filter(call -> line.group(4) == null
-                            ? !is(call.request, "f", "read")
-                            : is(call.request, "mode", line.group(4)))
-                    .map(call -> call.from() - nanos(line.group(1)))
-                    .toList();
-            long told = Long.parseLong(line.group(onlyServed ? 2 : 3));
-            assertTrue(starts.stream().filter(start -> start > ROUNDING_NANOS).count() <= told);
-            assertTrue(starts.stream().filter(start -> start > -ROUNDING_NANOS).count() >= told);
-        }
-    }
-
-    private Call call(String index) {
-        return calls.getOrDefault(Integer.parseInt(index), new Call(JSON.missingNode(), JSON.missingNode()));
+    private void lowerTerm(long nanos, Matcher line) {
+        assertTrue(is(latest(line.group(1), nanos), "term", line.group(2)));
+        some(
+                statuses,
+                status ->
+                        time(status) < nanos && is(status, "node", line.group(1)) && is(status, "term", line.group(3)));
     }
 
     private JsonNode latest(String node, long nanos) {
@@ -273,12 +218,6 @@ final class StoryFacts {
 
     private static boolean leads(JsonNode status, String term) {
         return is(status, "role", "leader") && is(status, "term", term);
-    }
-
-    private List<JsonNode> steps(String phase, String fault) {
-        return faults.stream()
-                .filter(step -> is(step, "phase", phase) && is(step, "fault", fault))
-                .toList();
     }
 
     private Stream<JsonNode> healing(JsonNode installed) {
@@ -304,10 +243,6 @@ final class StoryFacts {
 
     private static boolean near(long nanos, long recorded) {
         return Math.abs(nanos - recorded) <= ROUNDING_NANOS;
-    }
-
-    private static long nanos(String seconds) {
-        return Math.round(Double.parseDouble(seconds) * 1e9);
     }
 
     private static long time(JsonNode record) {

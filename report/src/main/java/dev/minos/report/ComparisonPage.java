@@ -9,6 +9,7 @@ import dev.minos.report.internal.section.Digest;
 import dev.minos.report.internal.section.ModeFigures;
 import dev.minos.report.internal.section.SaturationNote;
 import dev.minos.report.internal.section.VerdictMarkup;
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.judge.service.Availability;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
@@ -68,13 +69,36 @@ public final class ComparisonPage {
      * {@code told}, line by line.
      */
     public static Path write(Path before, Path after, Consumer<String> told) throws IOException {
+        return compare(before, after, told).file();
+    }
+
+    /**
+     * The page of a comparison, and its worst result. This type is not API.
+     *
+     * @param outcome a pass if every scenario is fixed or has no failure
+     */
+    public record Result(Path file, Conclusion outcome, boolean isFixed, String reason) {}
+
+    /** Writes the page like {@link #write(Path, Path, Consumer)}. This method is not API. */
+    public static Result compare(Path before, Path after, Consumer<String> told) throws IOException {
         Path target = after.toRealPath();
         Map<String, String> names = new HashMap<>();
         ComparisonPage page = new ComparisonPage(digests(before.toRealPath(), names), digests(target, names));
-        if (page.scenarios.isEmpty()) {
-            throw new IOException(before + " and " + after + " have no scenario in common");
-        }
-        return Page.write(target.resolve(FILE), page.html(before, after, told));
+        Change worst = page.scenarios.stream()
+                .map(page::change)
+                .min(Comparator.comparing(Change::kind))
+                .orElseThrow(() -> new IOException(before + " and " + after + " have no scenario in common"));
+        Conclusion outcome = switch (worst.kind()) {
+            case REGRESSED, FAILING -> Conclusion.VIOLATED;
+            case UNDECIDED, UNCONFIRMED -> Conclusion.UNKNOWN;
+            case FIXED, NO_FAILURE -> Conclusion.EXPECTED;
+        };
+        Path file = Page.write(target.resolve(FILE), page.html(before, after, told));
+        return new Result(file, outcome, worst.kind() == Change.Kind.FIXED, worst.sentence());
+    }
+
+    private Change change(String scenario) {
+        return Change.ofRuns(runs(before, scenario), runs(after, scenario));
     }
 
     /**
@@ -102,7 +126,7 @@ public final class ComparisonPage {
         List<String> changes = new ArrayList<>();
         TreeMap<Change.Kind, Integer> counts = new TreeMap<>();
         for (String scenario : scenarios) {
-            Change change = Change.ofRuns(runs(before, scenario), runs(after, scenario));
+            Change change = change(scenario);
             if (change.kind() != Change.Kind.NO_FAILURE) {
                 counts.merge(change.kind(), 1, Integer::sum);
                 changes.add(Formats.visible(scenario, 60) + ": " + change.kind().text + ". " + change.sentence());

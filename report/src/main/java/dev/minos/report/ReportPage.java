@@ -94,21 +94,20 @@ public final class ReportPage {
     }
 
     /**
-     * Returns the story of the failure with this key, the first anomaly of each failed mode, and the nodes, for a
+     * Returns the story of the failure with this key, the anomalies that show it, and the nodes, for a
      * search's page. This method is not API.
      */
     public static List<Markup> counterexamples(Path runDirectory, String key) throws IOException {
         Run run = Run.read(runDirectory.toRealPath(), Run.Source.STORED);
         RecordedRun recorded = Objects.requireNonNull(run.recorded());
-        List<Story> stories = new ArrayList<>();
-        for (FailureKind kind : FailureKind.shownBy(recorded)) {
-            if (stories.isEmpty() && FailureKind.recurs(key, List.of(kind))) {
-                stories.add(Story.of(recorded, kind));
-            }
-        }
+        FailureKind kind = FailureKind.shownBy(recorded).stream()
+                .filter(shown -> FailureKind.recurs(key, List.of(shown)))
+                .findFirst()
+                .orElse(null);
+        List<Story> stories = kind == null ? List.of() : List.of(Story.of(recorded, kind));
         List<Markup> parts = new ArrayList<>(List.of(StorySection.of(recorded, stories)));
         run.verdicts().stream()
-                .filter(mode -> !Violation.of(mode).isEmpty())
+                .filter(mode -> !Violation.of(mode).isEmpty() && (kind == null || kind.isShownFirstIn(mode)))
                 .filter(mode -> !WhySection.status(run, mode).isTolerated())
                 .map(new WhySection(run)::mostTelling)
                 .forEach(parts::add);
@@ -159,7 +158,7 @@ public final class ReportPage {
                 Markup.when(isSuite, Markup.of("{}{}", top.markup(), index.matrix())),
                 skipped(),
                 sections);
-        String title = standing.word(outcome) + ": " + Formats.visible(name, 80) + " – Minos";
+        String title = Formats.outcome(standing, outcome) + ": " + Formats.visible(name, 80) + " – Minos";
         String json = data.append('}').toString();
         return hasMessages ? Page.report(title, main, json, MessagesSection.SCRIPT) : Page.report(title, main, json);
     }

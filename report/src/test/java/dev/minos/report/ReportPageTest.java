@@ -44,11 +44,11 @@ class ReportPageTest {
 
         String page = Files.readString(ReportPage.write(run));
         String terminal = String.join(
-                "\n", ViolationText.lines(new RecordedRun(run).stored().modes(), run));
+                "\n", ViolationText.lines(new RecordedRun(run).stored().modes().get(0), new RecordedRun(run)));
 
         String expected = "122 of 1,255 reads were stale, by up to 12.3 s and 1 version.%ssent more than once";
         assertTrue(page.contains(expected.formatted(" ")));
-        assertTrue(terminal.contains(expected.formatted("\n  ")), terminal);
+        assertTrue(terminal.contains(expected.formatted("\n")), terminal);
     }
 
     @Test
@@ -94,17 +94,17 @@ class ReportPageTest {
         Path status = run.resolve("status.jsonl");
         Files.writeString(status, Files.readString(status).replaceAll("(\"role\": ?)\"\\w+\"", "$1\"unknown\""));
         String page = page(run);
-        assertTrue(page.contains("n3 returns &quot;v41&quot; to #"));
-        assertFalse(page.contains(" is the leader") || page.contains(" is a follower"));
+        assertTrue(page.contains("n3 returns &quot;v41&quot; for "));
+        assertFalse(page.contains(", the leader, "));
     }
 
     @Test
     void aViolationIsToldWithTheFaultsAndTheLeadersOfItsTime() throws IOException {
         String page = page(Fixtures.violated(directory));
         assertTrue(page.contains("although &quot;v42&quot; had been written 1.8 s before it began."));
-        assertTrue(page.contains("<time>12.00 s</time> <bdi>isolate n3</bdi>"));
-        assertTrue(page.contains("<time>13.20 s</time> <bdi>n1 leads in term 4</bdi>"));
-        assertTrue(page.contains(" ms; n3 reaches no majority and is the leader in term 3</bdi>"));
+        assertTrue(page.contains("<time>12.00 s</time> <bdi>n3 is cut off from n1, n2, n4 and n5</bdi>"));
+        assertTrue(page.contains("<time>13.20 s</time> <bdi>n1 reports that it leads in term 4</bdi>"));
+        assertTrue(page.contains(", although it reaches no majority</bdi>"));
         assertTrue(page.contains("<span>+12 ms</span> <b>n3</b>"), "the line of the read opens the log");
         assertEquals(
                 4, Pattern.compile("<g class=\"op ").matcher(page).results().count());
@@ -142,7 +142,7 @@ class ReportPageTest {
         Path status = run.resolve("status.jsonl");
         Files.writeString(status, Files.readString(status).replaceAll("\"term\":\\d+", "\"term\":0"));
         String page = page(run);
-        assertTrue(page.contains("<bdi>n1 leads</bdi>") && page.contains("n3 reaches no majority and is the leader<"));
+        assertTrue(page.contains("<bdi>n1 reports that it leads</bdi>") && page.contains("n3, the leader, returns"));
         assertFalse(page.contains("term 0"));
     }
 
@@ -155,7 +155,7 @@ class ReportPageTest {
     @Test
     void aRunThatWasKilledHasAPage() throws IOException {
         String page = page(Fixtures.empty(directory));
-        assertTrue(page.contains("The run did not finish."));
+        assertTrue(page.contains("The run did not finish: it was killed."));
         assertTrue(page.contains("there is nothing to chart"));
     }
 

@@ -187,7 +187,9 @@ class RunsServerTest {
     @Test
     void thePageOfARunThatGoesOnIsNotKept() throws Exception {
         Path run = Fixtures.empty(root.resolve("killed/4"));
-        assertTrue(get("run/killed/4/report.html").body().contains("<title>Unknown: killed"));
+        try (DirectoryLock running = DirectoryLock.take(run)) {
+            assertTrue(get("run/killed/4/report.html").body().contains("<title>Running: killed"));
+        }
         assertFalse(Files.exists(run.resolve("report.html")));
     }
 

@@ -49,7 +49,7 @@ public final class Places {
         return new CarriedMessages(new Store.Program(program));
     }
 
-    private static Place of(SystemDescription description) {
+    public static Place of(SystemDescription description) {
         return description.isOnlyDriven()
                 ? new RunningCluster(description)
                 : new LocalProcesses(new Store.Described(description));

@@ -5,7 +5,7 @@ import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.describe.file.Suite;
-import dev.minos.scenario.internal.execute.Progress;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.execute.SuiteRun;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
@@ -15,8 +15,6 @@ import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.record.Note.Effect;
 import dev.minos.scenario.internal.record.RunDirectory;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,7 +72,7 @@ final class StallExperiment {
         long seed = RunInfo.read(run.path()).seedNumber();
         Scenario scenario = ScenarioFile.readRecorded(run.scenario());
         Clusters clusters = new Clusters(Places.ofRun(run, ComposeChoice.NONE), seed, Links.PACKETS, null);
-        Progress.Display nowhere = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        Console nowhere = Console.silent();
         ScenarioRun.Setup setup = new ScenarioRun.Setup(seed, null, "", clusters, nowhere);
         Suite suite = new Suite(scenario.name(), scenario.description(), List.of(scenario));
         new SuiteRun(

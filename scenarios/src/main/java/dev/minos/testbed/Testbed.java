@@ -6,7 +6,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.describe.Reason;
 import dev.minos.scenario.internal.describe.file.Suite;
-import dev.minos.scenario.internal.execute.Progress;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.execute.SuiteRun;
 import dev.minos.scenario.internal.record.RunDirectory;
@@ -117,7 +117,7 @@ public final class Testbed {
         return new Suite(suite.name(), suite.description(), fitted, skipped);
     }
 
-    /** Reports each missing feature once. The suite's table gives the full reason for each skipped scenario. */
+    /** Reports each missing feature once. The report gives the full reason for each skipped scenario. */
     private static void tellOmissions(
             Map<String, List<String>> without, Map<String, String> skipped, Consumer<String> told) {
         Map<String, List<String>> parts = new LinkedHashMap<>();
@@ -174,7 +174,7 @@ public final class Testbed {
         RunDirectory directory = RunDirectory.create(out, suite.name(), Instant.now(), seed);
         Clusters clusters = new Clusters(place, seed, Links.AS_NEEDED, told::println);
         ScenarioRun.Setup setup =
-                new ScenarioRun.Setup(seed, null, command, clusters, new Progress.Display(told, false));
+                new ScenarioRun.Setup(seed, null, command, clusters, new Console(told, false, text -> text));
         RunResult result;
         try (Closeable masking = Masking.of(place.store().secrets(), directory.path(), told::println)) {
             result = new SuiteRun(suite, setup, directory, ended -> {}).run().get(0);

@@ -1,6 +1,7 @@
 package dev.minos.cli;
 
 import dev.minos.JvmUnderTest;
+import dev.minos.testing.Printed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -63,7 +64,7 @@ final class CommandProcess implements AutoCloseable {
 
     String output() {
         try {
-            return Files.readString(output);
+            return Printed.withVerdicts(Files.readString(output));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

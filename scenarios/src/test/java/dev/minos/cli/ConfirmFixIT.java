@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.fault.internal.support.Tools;
+import dev.minos.testing.Printed;
 import dev.minos.testing.TakesLong;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The printed commands, pasted into a shell, lead from a failed run to a confirmed fix. */
 final class ConfirmFixIT {
-    private static final String STORE = """
+    static final String STORE = """
             import http.server, sys
             values, garbage = {"/ready": b""}, [b"?"] * 20
             class Handler(http.server.BaseHTTPRequestHandler):
@@ -34,7 +35,7 @@ final class ConfirmFixIT {
             host, port = sys.argv[1].split(":")
             http.server.ThreadingHTTPServer((host, int(port)), Handler).serve_forever()
             """;
-    private static final String SYSTEM = """
+    static final String SYSTEM = """
             name: store
             description: Its first responses are garbage.
             command: [python3, '{here}/store.py', '{http}']
@@ -44,7 +45,7 @@ final class ConfirmFixIT {
                 consistent: {get: '/kv/{key}', answers: [{status: 200, means: ok}, {status: 404, means: absent}]}
               write: {put: '/kv/{key}', body: '{value}', answers: [{status: 200, means: ok}]}
             """;
-    private static final String SCENARIO = """
+    static final String SCENARIO = """
             name: short
             description: One client overwrites a key.
             nodes: 1
@@ -68,21 +69,20 @@ final class ConfirmFixIT {
 
         Path output = shell.newOutput();
         Process replay =
-                shell.begin("exec " + printed("replay", failed.text()).replace("--times 3", "--times 50"), output);
+                shell.begin("exec " + printed("next", failed.text()).replace("--times 3", "--times 50"), output);
         try {
-            shell.await(replay, output, "\nshort-2: ");
+            shell.await(replay, output, "\nreplay 2 of 50 ");
         } finally {
             replay.destroy();
             assertTrue(replay.waitFor(1, TimeUnit.MINUTES));
         }
         String replayed = Files.readString(output);
-        assertTrue(replayed.matches("(?s).*Not run: .*failure rate of (\\d+) in \\1 runs.*"), replayed);
+        assertTrue(replayed.matches("(?s).*\nFailed: (\\d+) of \\1 replays failed.*"), replayed);
 
         Files.writeString(directory.resolve("store.py"), STORE.replace("* 20", "* 0"));
         Shell.Said confirmed = shell.run(printed("confirm", replayed));
         assertEquals(0, confirmed.code(), confirmed.text());
-        String compared = shell.run(printed("compare", confirmed.text())).text();
-        assertTrue(compared.contains("1 scenario fixed."), compared);
+        assertTrue(confirmed.text().contains("\nFixed: "), confirmed.text());
     }
 
     @Test
@@ -108,27 +108,25 @@ final class ConfirmFixIT {
         assertEquals(1, failed.code(), failed.text());
 
         Files.writeString(directory.resolve("store.py"), store.replace("LIMIT", "3"));
-        String missed = shell.run(printed("replay", failed.text()).replace("--times 3", ""))
+        String missed = shell.run(printed("next", failed.text()).replace("--times 3", ""))
                 .text();
-        assertTrue(missed.contains("No replay has shown the failure") && !missed.contains("compare "), missed);
-        Shell.Said shrunk = shell.run(printed("shrink", missed) + " --times 2 --trials 1");
+        assertTrue(missed.contains("That shows no fix") && !missed.contains("confirm "), missed);
+        Shell.Said shrunk = shell.run(printed("next", missed) + " --times 2 --trials 1");
         assertTrue(
-                shrunk.text().matches("(?s).*reproduced in 2 of 2 replays.*\nsymptom: .*\nrounds: .*"), shrunk.text());
+                shrunk.text().matches("(?s).*\nsymptom: .*\nrounds: .*reproduced in 2 of 2 replays.*"), shrunk.text());
 
-        String replay = printed("replay", shrunk.text()).replace("--times 3", "--times 2");
+        String replay = printed("next", shrunk.text()).replace("--times 3", "--times 2");
         Shell.Said elsewhere = shell.run("mkdir other && cd other && ." + replay.replace(" runs/", " ../runs/"));
-        assertEquals(64, elsewhere.code(), elsewhere.text());
-        assertTrue(elsewhere.text().contains("{here}/store.py"), elsewhere.text());
+        assertEquals(1, elsewhere.code(), elsewhere.text());
         Files.writeString(directory.resolve("store.yaml"), SYSTEM + "# edited\n");
         String replayed = shell.run(replay).text();
         assertTrue(replayed.contains("store.yaml differs from the run's copy"), replayed);
-        assertTrue(replayed.contains("was violated; reproduced in 2 of 2"), replayed);
+        assertTrue(replayed.contains("Failed: 2 of 2 replays failed"), replayed);
 
         Files.writeString(directory.resolve("store.py"), store.replace("LIMIT", "0"));
         Shell.Said passed = shell.run(printed("confirm", replayed).replaceFirst("--times \\d+", ""));
         assertEquals(0, passed.code(), passed.text());
-        String compared = shell.run(printed("compare", passed.text())).text();
-        assertTrue(compared.contains("1 scenario fixed, but not confirmed."), compared);
+        assertTrue(passed.text().contains("does not confirm a fix"), passed.text());
     }
 
     @Test
@@ -146,13 +144,15 @@ final class ConfirmFixIT {
         String run = "./minos run short.yaml --system store.yaml --no-preflight";
         Shell.Said idle = shell.run(run);
         assertEquals(2, idle.code(), idle.text());
-        assertTrue(idle.text().matches("(?is).*step 2 of the plan.*took effect in no round.*"), idle.text());
+        assertTrue(
+                Printed.unwrapped(idle.text()).matches("(?is).*step 2 of the plan.*took effect in no round.*"),
+                idle.text());
 
         Files.writeString(directory.resolve("store.py"), STORE);
         Files.writeString(directory.resolve("short.yaml"), rounds + "plan: [" + pause + "]");
-        String replayed = shell.run(printed("replay", shell.run(run).text()).replace("--times 3", ""))
+        String replayed = shell.run(printed("next", shell.run(run).text()).replace("--times 3", ""))
                 .text();
-        assertTrue(replayed.contains("was violated; reproduced in 1 of 1"), replayed);
+        assertTrue(replayed.contains("Failed: 1 of 1 replay failed"), replayed);
     }
 
     private static String printed(String label, String text) {

@@ -26,6 +26,7 @@ import dev.minos.system.SystemFactory;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.described.SystemFile;
 import dev.minos.testing.Await;
+import dev.minos.testing.Printed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -101,11 +102,7 @@ final class DeclaredSystemIT {
     void aFilesModesAreReadAndReportedUnderTheirOwnNames() throws IOException {
         String bounded = SCENARIO + "max-staleness: {strongest: 1h}";
         assertEquals(ExitCode.AS_EXPECTED, run(bounded, file("primary.yaml", FILE)), output);
-        assertTrue(output.matches("(?s).* outcome\n.*\nmode .*\nprimary .*\ncached .*\nwrites .*"), output);
-        assertTrue(
-                output.contains(
-                        "in brief, no primary read was staler than the 3600 s bound (the scenario's max-staleness)\n\nreport "),
-                output);
+        assertTrue(output.matches("(?s).*\nmode .*\nprimary .*\ncached .*\nwrites .*"), output);
         assertTrue(Files.readString(directory.resolve("runs/latest/report.html"))
                 .contains("The bound of <code>primary</code> is that of brief: the scenario"));
         assertEquals(
@@ -131,7 +128,13 @@ final class DeclaredSystemIT {
                 .at("/modes/cached/anomalies/0/description")
                 .asText()
                 .substring(1);
-        assertEquals(1, output.lines().filter(line -> line.contains(anomaly)).count(), output);
+        assertEquals(
+                1,
+                Printed.unwrapped(output)
+                        .lines()
+                        .filter(line -> line.contains(anomaly))
+                        .count(),
+                output);
     }
 
     @Test

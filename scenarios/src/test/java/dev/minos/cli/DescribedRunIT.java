@@ -147,17 +147,17 @@ final class DescribedRunIT {
     }
 
     @Test
-    void theProbePrintsEachExchangeAndLeavesNothingBehind() throws IOException {
+    void theProbeRecordsEachExchangeAndLeavesNothingElseBehind() throws IOException {
         try (MockStore store = new MockStore(Quirk.NONE, System::nanoTime)) {
             Path file = Files.writeString(directory.resolve("mock.yaml"), store.description());
             Path out = Files.createDirectory(directory.resolve("out"));
             assertEquals(0, minos(List.of("probe", "--system", file.toString(), "--out", out.toString())), output);
             for (String shown : List.of("write at a", "stale read at b", "delete at a", "mismatch, current value")) {
-                assertTrue(output.contains(shown), output);
+                assertTrue(Files.readString(out.resolve("probe.txt")).contains(shown), shown);
             }
             assertEquals(List.of(), store.keys());
             try (Stream<Path> left = Files.list(out)) {
-                assertEquals(List.of(), left.toList());
+                assertEquals(List.of(out.resolve("probe.txt")), left.toList());
             }
         }
     }

@@ -33,7 +33,7 @@ final class ExitVerdictIT {
             final-read  | 1             | disk-full n1                            | 100ms | 0 | Excused: n1 exited with code 1
             resume      | 1             | disk-full n1; then 4s +200ms pause n1   | 1s    | 1 | crashed with exit code 1
             resume      | 1             | disk-error n1 read; 0s +200ms pause n1  | 1s    | 1 | crashed with exit code 1
-            sigterm     | 1             | stop n1                                 | 1s    | 0 | as expected
+            sigterm     | 1             | stop n1                                 | 1s    | 0 | Passed
             sigterm     | SIGSEGV       | stop n1                                 | 1s    | 1 | crashed with exit code 139
             sigterm     | SIGABRT       | roll n1                                 | 1s    | 1 | crashed with exit code 134
             restart     | worker        | kill n1                                 | 1s    | 0 | Excused: n1 logged
@@ -66,7 +66,7 @@ final class ExitVerdictIT {
     void aValueThatKillsTheNodeIsAFindingThatRecurs() throws Exception {
         expect(
                 1,
-                "reproduced in 1 of 1",
+                "found 1: a node crashes",
                 "search",
                 "--system=" + system("large-value", "SIGSEGV"),
                 "--faults=kill",
@@ -75,6 +75,8 @@ final class ExitVerdictIT {
                 "--stop-at-violation",
                 "--replays=1",
                 "--out=" + directory.resolve("runs"));
+        assertTrue(
+                Files.readString(directory.resolve("runs/latest/report.html")).contains("reproduced in 1 of 1"));
     }
 
     @Test

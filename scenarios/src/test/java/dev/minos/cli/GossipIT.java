@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.fault.internal.support.Tools;
+import dev.minos.testing.Printed;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -103,7 +104,7 @@ final class GossipIT {
         PrintWriter out = new PrintWriter(said, true);
         assertEquals(code, Main.execute(out, out, line.split(" ")), said::toString);
         for (String text : expected) {
-            assertTrue(said.toString().contains(text), () -> "no '" + text + "' in:\n" + said);
+            assertTrue(Printed.withVerdicts(said).contains(text), () -> "no '" + text + "' in:\n" + said);
         }
     }
 
@@ -113,7 +114,8 @@ final class GossipIT {
 
     @Test
     void anEchoMustBeExactAndAMissedLimitFailsTheRecheckToo() throws IOException {
-        test(1, "deaf -w echo --node-count 1", "wrong-echo", "returned \"what?\"", "mismatch 1");
+        test(1, "deaf -w echo --node-count 1", "wrong-echo", "returned \"what?\"");
+        assertTrue(Files.readString(latest().resolve("verdict.json")).contains("\"mismatch-count\" : 1"));
         test(1, "plain -w echo --node-count 2 --limit msgs-per-op=0.001", "Limit missed: msgs-per-op");
         minos(1, "check " + latest(), "Limit missed: msgs-per-op");
     }
@@ -196,6 +198,6 @@ final class GossipIT {
     void aSearchFindsTheFaultyNodesAndPassesACorrectOne() {
         search(1, "-w broadcast --topology total --faults partition --time 2m -- once", "lost-element");
         search(1, "-w unique-ids --faults kill --time 2m -- volatile", "duplicate-id");
-        search(0, "-w broadcast --time 40s -- plain", "Nothing was found");
+        search(0, "-w broadcast --time 40s -- plain", "Passed: nothing was found");
     }
 }

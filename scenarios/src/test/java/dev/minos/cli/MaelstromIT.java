@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.fault.internal.support.Tools;
+import dev.minos.testing.Printed;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -97,9 +98,9 @@ final class MaelstromIT {
         PrintWriter out = new PrintWriter(said, true);
         assertEquals(code, Main.execute(out, out, words.toArray(String[]::new)), said::toString);
         for (String text : expected) {
-            assertTrue(said.toString().contains(text), () -> "no '" + text + "' in:\n" + said);
+            assertTrue(Printed.withVerdicts(said).contains(text), () -> "no '" + text + "' in:\n" + said);
         }
-        return said.toString();
+        return Printed.withVerdicts(said);
     }
 
     private Path latest() throws IOException {
@@ -191,8 +192,8 @@ final class MaelstromIT {
         String faults = "--time-limit 4 --nemesis partition --nemesis-interval 1 --seed 70";
         minos(1, "maelstrom " + RAFT + "local-reads " + faults, "stale reads");
         Path run = latest();
-        minos(1, "replay " + run, "reproduced in 1 of 1");
-        String shrunk = minos(0, "shrink --trials 3 --times 2 " + run, "rate     reproduced in ");
+        minos(1, "replay " + run, "1 of 1 replay failed");
+        String shrunk = minos(0, "shrink --trials 3 --times 2 " + run, "Passed: shrunk to 1 fault");
         // Either of the run's two faults is enough.
         assertTrue(shrunk.matches("(?s).*\\nplan:\\n  - '[^\\n]*n0[^\\n]*'\\nexpect:.*"), shrunk);
         minos(1, shrunk.replaceFirst("(?s).*scenario minos (run [^\n]*).*", "$1"), "stale reads");

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.fault.internal.support.Tools;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
+import dev.minos.testing.Printed;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -88,9 +89,9 @@ final class MaelstromKafkaIT {
         PrintWriter out = new PrintWriter(said, true);
         assertEquals(code, Main.execute(out, out, line.split(" ")), said::toString);
         for (String text : expected) {
-            assertTrue(said.toString().contains(text), () -> "no '" + text + "' in:\n" + said);
+            assertTrue(Printed.withVerdicts(said).contains(text), () -> "no '" + text + "' in:\n" + said);
         }
-        return said.toString();
+        return Printed.withVerdicts(said);
     }
 
     @Test

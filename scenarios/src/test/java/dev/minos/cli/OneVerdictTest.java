@@ -15,7 +15,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.internal.describe.file.Suite;
-import dev.minos.scenario.internal.execute.Progress;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.execute.SuiteRun;
 import dev.minos.scenario.internal.record.RunDirectory;
@@ -29,7 +29,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -316,7 +315,7 @@ final class OneVerdictTest {
                 scenarios.length == 1 ? null : "suite",
                 "test",
                 (scenario, run) -> new Store(scenario.name()),
-                new Progress.Display(new PrintWriter(Writer.nullWriter()), false));
+                Console.silent());
         running = new SuiteRun(
                 new Suite("suite", "", Arrays.asList(scenarios)), setup, new RunDirectory(directory), result -> {
                     if (result.scenario().name().equals("last")) {

@@ -114,9 +114,7 @@ final class RunIT {
         assertTrue(run.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS), this::output);
         assertEquals(ExitCode.AS_EXPECTED, run.exitValue(), this::output);
         assertEquals(
-                1,
-                output().lines().filter(line -> line.contains("max staleness")).count(),
-                this::output);
+                1, output().lines().filter(line -> line.contains("stalest")).count(), this::output);
         Path suite = directory.resolve("runs/latest");
         Path latest = suite.resolve("short");
         JsonNode verdict =
@@ -151,7 +149,7 @@ final class RunIT {
         assertEquals(
                 verdict.at("/saturation/saturated").asBoolean()
                         || second.at("/saturation/saturated").asBoolean(),
-                output().contains("latencies reflect the machine, not the store"),
+                output().contains("The machine was saturated"),
                 this::output);
         assertGone();
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.fault.internal.support.Tools;
 import dev.minos.testing.Await;
+import dev.minos.testing.Printed;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -64,9 +65,9 @@ final class SearchIT {
         PrintWriter out = new PrintWriter(said, true);
         assertEquals(code, Main.execute(out, out, line.split(" ")), said::toString);
         for (String text : expected) {
-            assertTrue(said.toString().contains(text), () -> "no '" + text + "' in:\n" + said);
+            assertTrue(Printed.withVerdicts(said).contains(text), () -> "no '" + text + "' in:\n" + said);
         }
-        return said.toString();
+        return Printed.withVerdicts(said);
     }
 
     private static List<String> names(Path parent) throws IOException {
@@ -81,24 +82,24 @@ final class SearchIT {
     void aFindingReplaysIsSeenAgainAndMergesWithAShardThatTestedTooLittle() throws IOException {
         Path first = directory.resolve("first");
         String failing = search + "--nodes 2 --faults pause --stop-at-violation --replays 1 --out " + first;
-        String said = minos(1, failing, "Finding 1: linearizability violation", "reproduced in 1 of 1 replay");
+        String said = minos(1, failing, "Finding 1: ", "\nFailed: 1 finding");
         Matcher replay = Pattern.compile(
-                        "\ncovered .*\nreport .*\nnext +(?:\\S+=\\S+ )?minos (replay \\S+) --times 3\n$")
+                        "\nreport .*\naccept .*\nnext +(?:\\S+=\\S+ )?minos (replay \\S+) --times 3\nFailed: ")
                 .matcher(said);
         assertTrue(replay.find(), said);
         minos(1, replay.group(1) + " --out " + directory.resolve("replay"), "Linearizability violation");
 
-        minos(1, failing, "resumes  after 1 episodes", "again    linearizability violation");
+        minos(1, failing, "resumes after 1 episode", "again    linearizability violation");
         Path home = first.resolve("search-map.py");
         assertEquals(List.of("episode", "journals", "junit.xml", "report.html"), names(home));
 
         Path second = directory.resolve("second");
-        minos(2, search + "--nodes 1 --time 1s --shard 2/2 --out " + second, "Too little was tested");
+        minos(2, search + "--nodes 1 --time 1s --shard 2/2 --out " + second, "oo little was tested");
         assertEquals(List.of("journals", "junit.xml", "report.html"), names(second.resolve("search-map.py")));
 
         minos(2, "report --exit-code " + second, "Too little was tested");
         minos(1, "report --exit-code " + second + " " + first, "1 finding in 2 episodes", "Shard 2/2 in " + second);
-        minos(64, "report --exit-code " + directory.resolve("replay"), "--exit-code is for searches");
+        minos(1, "report --exit-code " + directory.resolve("replay/latest"));
         minos(0, "report " + second + " " + first + " " + home, "1 finding in 2 episodes", "Shard 2/2 in " + second);
         String page = Files.readString(second.resolve("merged.html"));
         assertTrue(page.contains("href=\"../first/search-map.py/episode-1-"), page);
@@ -129,14 +130,14 @@ final class SearchIT {
         String shared = search + "--faults pause --out " + directory.resolve("runs");
         minos(1, shared + " --nodes 2 --stop-at-violation --replays 0", "Finding 1");
 
-        minos(2, shared + " --nodes 1 --time 200ms", "Not retried: linearizability violation");
+        minos(2, shared + " --nodes 1 --time 200ms", "Not retried: ");
     }
 
     @Test
     @TakesLong
     void severalJobsShareOneJournalAndNumberTheirEpisodesInOneSeries() throws IOException {
         Path out = directory.resolve("jobs");
-        minos(0, search + "--nodes 1 --faults pause --jobs 2 --time 15s --out " + out, "Nothing was found");
+        minos(0, search + "--nodes 1 --faults pause --jobs 2 --time 15s --out " + out, "Passed: nothing was found");
 
         Path home = out.resolve("search-map.py");
         assertEquals(List.of("journals", "junit.xml", "report.html"), names(home));
@@ -156,7 +157,7 @@ final class SearchIT {
     void aKilledSearchDoesNotShowThePassOfTheOneBefore() throws IOException, InterruptedException {
         Path out = directory.resolve("runs");
         String passing = search + "--nodes 1 --faults pause --out " + out;
-        minos(0, passing + " --time 15s", "Nothing was found");
+        minos(0, passing + " --time 15s", "Passed: nothing was found");
         Path home = out.resolve("search-map.py");
         try (CommandProcess again = CommandProcess.start(directory, (passing + " --time 10m").split(" "))) {
             Await.until("an episode of the second search", Duration.ofMinutes(1), () -> {
@@ -167,9 +168,9 @@ final class SearchIT {
             });
             again.process().destroyForcibly().waitFor();
         }
-        assertTrue(Files.readString(home.resolve("junit.xml")).contains("The search is unfinished"));
-        assertTrue(Files.readString(home.resolve("report.html")).contains("The search is unfinished"));
-        minos(2, "report --exit-code " + out, "The search is unfinished");
+        assertTrue(Files.readString(home.resolve("junit.xml")).contains("The search has not finished"));
+        assertTrue(Files.readString(home.resolve("report.html")).contains("The search has not finished"));
+        minos(2, "report --exit-code " + out, "The search did not finish");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.cli.support.ExitCode;
+import dev.minos.scenario.internal.record.DirectoryLock;
 import dev.minos.testing.Await;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,10 +14,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -87,7 +86,7 @@ class ServeCommandTest {
 
     private Path search(String path) throws IOException {
         Path journals = Files.createDirectories(directory.resolve(path).resolve("journals"));
-        Files.writeString(journals.resolve("1.jsonl"), """
+        Files.writeString(journals.resolve("1-a.jsonl"), """
                 {"start":{"system":"tiny","command":"","seed":1,"shard":"1/1","started":"2026-11-24T09:00:00Z"}}
                 {"end":{"outcome":"violated","sentence":"The search has a finding."}}
                 """);
@@ -139,11 +138,11 @@ class ServeCommandTest {
 
     @Test
     void aSearchThatGoesOnIsNotDeletedNorIsItsEpisode() throws Exception {
-        Path lock =
-                Files.createDirectory(search("search-tiny").resolve("work-1")).resolve("lock");
+        Path work = Files.createDirectory(search("search-tiny").resolve("work-a"));
+        Path journal = work.resolveSibling("journals/1-a.jsonl");
+        Files.write(journal, Files.readAllLines(journal).subList(0, 1));
         serve(address -> {
-            try (FileChannel held = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-                held.lock();
+            try (DirectoryLock held = DirectoryLock.take(work)) {
                 assertEquals(409, delete(address, "search-tiny"));
                 assertEquals(409, delete(address, "search-tiny/episode-1"));
             }

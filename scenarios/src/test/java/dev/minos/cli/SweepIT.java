@@ -34,9 +34,9 @@ final class SweepIT {
     @CsvSource({"read", "write"})
     void anIgnoredErrorIsFoundAtItsCallAndReplays(String call) throws Exception {
         String said = sweep(call, 1, "--stop-at-violation");
+        assertTrue(said.contains("at the call '" + call + " log following"), said);
         assertTrue(
-                said.contains("at the call '" + call + " log following") && said.contains("reproduced in 1 of 1"),
-                said);
+                Files.readString(directory.resolve("runs/latest/report.html")).contains("reproduced in 1 of 1"));
     }
 
     private String sweep(String ignored, int code, String option) throws Exception {

@@ -22,7 +22,7 @@ final class TransactionRunIT {
 
     /** One node is enough: other transactions commit between a stale transaction's reads and its writes. */
     @Test
-    void theMatrixShowsTheLevelOfEachModeAndTheReportDrawsACycle() throws IOException, InterruptedException {
+    void theRowShowsTheLevelOfEachModeAndTheReportDrawsACycle() throws IOException, InterruptedException {
         Path file = Files.writeString(directory.resolve("appends.yaml"), """
                 name: appends
                 description: Both kinds of transaction on two keys each.
@@ -43,7 +43,9 @@ final class TransactionRunIT {
         String output = runAndCheckAgain(file.toString());
 
         assertTrue(
-                output.lines().anyMatch(line -> line.matches("appends +strict-serializable +not serializable: .*")),
+                output.lines()
+                        .anyMatch(line ->
+                                line.matches("appends +passed +consistent: strict-serializable; stale shows .*")),
                 output);
         assertTrue(
                 Files.readString(directory.resolve("runs/latest/report.html")).contains("<svg class=\"cycle\""));
@@ -53,7 +55,7 @@ final class TransactionRunIT {
     @TakesLong
     @ValueSource(strings = {"list-append", "rw-register", "bank", "stale-transactions"})
     void theBuiltInScenariosEndAsExpected(String name) throws IOException, InterruptedException {
-        assertTrue(runAndCheckAgain(name).contains("as expected"));
+        assertTrue(runAndCheckAgain(name).contains("\nPassed: "));
     }
 
     private String runAndCheckAgain(String scenario) throws IOException, InterruptedException {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.fault.internal.support.Tools;
+import dev.minos.testing.Printed;
 import dev.minos.testing.TakesLong;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,13 +65,13 @@ final class UpgradeIT {
 
     private static void assertSaid(int code, String text, Shell.Said said) {
         assertEquals(code, said.code(), said.text());
-        assertTrue(said.text().replaceAll("\\s+", " ").contains(text), said.text());
+        assertTrue(Printed.withVerdicts(said.text()).replaceAll("\\s+", " ").contains(text), said.text());
     }
 
     @ParameterizedTest
     @TakesLong
     @CsvSource(delimiter = '|', textBlock = """
-            upgrade n1   | ''                  | 0  | expected
+            upgrade n1   | ''                  | 0  | Passed
             pause n1     | ''                  | 2  | was seen to run the second build
             downgrade n1 | ''                  | 64 | downgrade: true
             upgrade n1   | --upgrade-to old.py | 64 | that the nodes start with
@@ -82,7 +83,7 @@ final class UpgradeIT {
     @Test
     @TakesLong
     void anIncompatibleFormatFailsAndSoDoesItsReplayFromAnotherDirectory() throws Exception {
-        assertSaid(1, "violation", run("upgrade n1", "--upgrade-to incompatible.py"));
-        assertSaid(1, "reproduced in 1 of 1", new Shell(directory).run("cd runs && ../minos replay latest --times 1"));
+        assertSaid(1, "Failed: an acknowledged write", run("upgrade n1", "--upgrade-to incompatible.py"));
+        assertSaid(1, "1 of 1 replay failed", new Shell(directory).run("cd runs && ../minos replay latest --times 1"));
     }
 }

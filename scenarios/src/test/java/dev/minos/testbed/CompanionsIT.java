@@ -12,14 +12,12 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.describe.file.Suite;
-import dev.minos.scenario.internal.execute.Progress;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.execute.WarmCluster;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.record.timeline.StatusSample;
 import dev.minos.testing.TakesLong;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,11 +37,7 @@ final class CompanionsIT {
                 scenario(place, "pages", "write", "strongest-read", "strongest: kept, page: kept"),
                 scenario(place, "watch", "write", "watch", "watch: kept"));
         ScenarioRun.Setup setup = new ScenarioRun.Setup(
-                1,
-                null,
-                "test",
-                new Clusters(place, 1, Links.AS_NEEDED, line -> {}),
-                new Progress.Display(new PrintWriter(Writer.nullWriter()), false));
+                1, null, "test", new Clusters(place, 1, Links.AS_NEEDED, line -> {}), Console.silent());
         try (WarmCluster cluster = new WarmCluster(setup, directory)) {
             for (String name : List.of("fresh", "warm")) {
                 for (RunResult result : cluster.run(episode, companions, directory.resolve(name))) {

@@ -41,6 +41,7 @@ final class EpisodeRecorder {
     private final Replays replays;
     private final Suspects suspects = new Suspects();
     private long lastNumber;
+    private int lastAnnounced;
     private volatile long longestCheckMillis;
 
     /** The running search. Its methods take no lock. */
@@ -80,6 +81,10 @@ final class EpisodeRecorder {
     /** Returns the longest time that an episode has needed outside its faults and the start of its cluster. */
     Duration longestCheck() {
         return Duration.ofMillis(longestCheckMillis);
+    }
+
+    synchronized boolean hasFindings() {
+        return !directory.own().groups().isEmpty();
     }
 
     synchronized boolean isSatisfied() {
@@ -143,7 +148,11 @@ final class EpisodeRecorder {
     }
 
     private void announce(WarmCluster warm, Entry.Finding finding) throws IOException {
-        listener.found(finding, directory.own().newFindings().indexOf(finding) + 1);
+        int number = directory.own().numberOf(directory.own().groupOf(finding));
+        if (number > lastAnnounced) {
+            lastAnnounced = number;
+            listener.found(finding, number);
+        }
         directory.writePage();
         if (settings.stopsAtFinding()) {
             engine.interruptAllBut(warm);

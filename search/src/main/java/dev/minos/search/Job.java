@@ -42,7 +42,7 @@ final class Job extends ForwardingSystems {
 
     private final Engine engine;
     private long madeNanos;
-    private long suspected;
+
     int failuresInARow;
 
     volatile boolean isUp;
@@ -50,6 +50,9 @@ final class Job extends ForwardingSystems {
     volatile @Nullable SystemUnderTest cluster;
 
     volatile boolean isReplaying;
+
+    /** What the job does while no episode runs. */
+    volatile String between = "starting a cluster";
     /** Another job has its place, so it ends with its episode. */
     volatile boolean isReplaced;
 
@@ -118,20 +121,30 @@ final class Job extends ForwardingSystems {
 
     /** Returns a few words on what it is doing. */
     String activity() {
+        if (isReplaying) {
+            return "replaying a finding";
+        }
         PlannedEpisode running = episode;
-        String phase = warm.running().map(RunState::phase).orElse("between episodes");
-        return isReplaying ? "reproducing a finding" : running == null ? "starting" : running.strategy() + ": " + phase;
+        return running == null
+                ? between
+                : warm.running()
+                        .map(state -> "episode " + running.number() + ": " + state.phase())
+                        .orElse(between);
     }
 
-    /** Says once for each episode that its replicas still differ. */
-    Optional<String> takeSuspicion(StoreProfile profile) {
+    /** Returns what is known to be wrong in an episode whose verdict waits for the store. */
+    Optional<String> suspicion(StoreProfile profile) {
         PlannedEpisode running = episode;
-        if (running == null || running.number() == suspected) {
-            return Optional.empty();
-        }
-        Optional<String> difference = waiting(profile).map(RunState::difference);
-        suspected = difference.isPresent() ? running.number() : suspected;
-        return difference.map(where -> "episode " + running.number() + ": the replicas still differ (" + where
-                + "); they have " + running.fitted().timing().settleWithin().toSeconds() + " s to converge");
+        Optional<String> violation =
+                warm.running().filter(state -> state.difference() != null).map(RunState::violation);
+        Optional<String> difference =
+                waiting(profile).map(RunState::difference).map(where -> "the replicas still differ");
+        return running == null
+                ? Optional.empty()
+                : violation
+                        .or(() -> waiting(profile).map(RunState::violation))
+                        .or(() -> difference)
+                        .map(what -> "episode " + running.number() + ": " + what + "; its final checks may wait for "
+                                + running.fitted().timing().settleWithin().toSeconds() + " s");
     }
 }

@@ -8,7 +8,7 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.describe.Reason;
-import dev.minos.scenario.internal.execute.Progress;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.execute.WarmCluster;
 import dev.minos.scenario.internal.execute.data.ValueLimits;
@@ -28,12 +28,9 @@ import dev.minos.search.generate.StoreProfile;
 import dev.minos.search.strategy.PlannedEpisode;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -71,8 +68,8 @@ public final class Search {
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final AtomicBoolean knowsValues = new AtomicBoolean();
 
-    private int mostAtOnce;
     private int jobsSoFar;
+    private boolean hasSuspected;
 
     private volatile boolean interrupted;
     /** Further jobs wait for the first cluster, which shows whether the store matches its file. */
@@ -128,7 +125,7 @@ public final class Search {
         }
         limit = new JobLimit(
                 settings.jobs(), settings.mostJobs(), !scope.crashRules().isAlone());
-        mostAtOnce = settings.jobs();
+
         this.system = system;
         EpisodeRecorder.Output output = new EpisodeRecorder.Output(directory, listener, findings);
         recorder = new EpisodeRecorder(settings, scope, output, episodes, engine);
@@ -158,7 +155,7 @@ public final class Search {
 
         @Override
         public ScenarioRun.Setup setup(Systems systems) {
-            Progress.Display nowhere = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+            Console nowhere = Console.silent();
             return new ScenarioRun.Setup(settings.seed(), "search", settings.command(), systems, nowhere)
                     .withDrawnFaults();
         }
@@ -224,7 +221,12 @@ public final class Search {
      */
     private void replaceIfWaiting(Job job, MachineUse machine) {
         StoreProfile profile = episodes.profile();
-        job.takeSuspicion(profile).ifPresent(text -> listener.line("suspect  " + text));
+        if (!hasSuspected && !recorder.hasFindings()) {
+            job.suspicion(profile).ifPresent(text -> {
+                hasSuspected = true;
+                listener.line(text);
+            });
+        }
         if (job.waiting(profile).isPresent() && limit.mayReplace(machine, jobs.size())) {
             job.isReplaced = true;
         }
@@ -261,10 +263,6 @@ public final class Search {
                 jobs.add(job);
                 job.thread.start();
             }
-        }
-        if (allowed > mostAtOnce) {
-            mostAtOnce = allowed;
-            listener.line("jobs     " + allowed + ", since processors are idle; --jobs sets the number");
         }
     }
 
@@ -332,6 +330,7 @@ public final class Search {
         List<RunResult> results;
         try {
             job.episode = next;
+            job.between = "starting a cluster";
             job.warm.limit(time -> job.mustHeal(next, time, isTimeUp()));
             job.warm.prepareFor(next.expected());
             results = job.warm.run(
@@ -341,6 +340,7 @@ public final class Search {
             return false;
         }
         job.failuresInARow = 0;
+        job.between = "judging an episode";
         job.latest.addAll(0, next.parts());
         boolean hasPassed = results.stream().allMatch(result -> result.conclusion() == Conclusion.EXPECTED);
         if (!hasPassed) {
@@ -367,20 +367,16 @@ public final class Search {
 
     private void findValueLimits(Job job) throws IOException, InterruptedException {
         episodes.awaitValues();
+        job.between = "probing the size of values";
         ValueLimits limits;
         try {
             limits = ValueLimits.find(Objects.requireNonNull(job.cluster), this::isOver);
         } catch (RuntimeException e) {
-            listener.line("values   could not be probed: " + Reason.of(e));
+            listener.line("warning: the size of values could not be probed: " + Reason.of(e));
             limits = ValueLimits.NONE;
         }
         episodes.padWithin(limits);
-        int most = limits.bytes().values().stream().reduce(0, Math::max);
-        listener.line("values   " + (most == 0 ? "only short ones" : "up to " + most + " bytes")
-                + " were accepted; episodes keep within that");
         if (!limits.harmful().isEmpty()) {
-            listener.line("values   a node failed after a value of "
-                    + Collections.max(limits.harmful().values()) + " bytes");
             Stream<Optional<Scenario>> harmful = job.latest.stream().map(limits::withHarmfulValues);
             repeat(job, harmful.flatMap(Optional::stream).findFirst().orElse(job.latest.get(0)));
         }
@@ -397,8 +393,8 @@ public final class Search {
         }
         if (jobsSoFar > settings.jobs() && (limit.giveUp() || job.index >= settings.jobs())) {
             episodes.postpone(next);
-            listener.line("jobs     " + settings.jobs() + ", since an episode could not run beside others: "
-                    + Reason.of(cause));
+            listener.line("The search goes back to --jobs " + settings.jobs()
+                    + ", since an episode could not run beside others: " + Reason.of(cause));
             return;
         }
         boolean hasOtherSettings = episodes.couldNotRun(job.use, next);

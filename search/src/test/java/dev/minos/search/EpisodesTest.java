@@ -13,6 +13,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Window;
+import dev.minos.scenario.internal.describe.Timing;
 import dev.minos.scenario.internal.describe.file.ScenarioYaml;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.record.Recovery;
@@ -135,18 +136,18 @@ final class EpisodesTest {
     }
 
     @Test
-    void otherJobsGetFaultsDuringTheProbeAndOweNoQuickRecovery() {
+    void otherJobsGetFaultsDuringTheProbeWhichHasTheUsualLivenessBound() {
         Episodes episodes = new Episodes(THREE, scope(THREE), 1, new SearchRecord());
         PlannedEpisode probe = episodes.next(1, new ClusterUse());
         assertTrue(probe.isProbe() && probe.expected().stream().anyMatch(PowerFault.class::isInstance));
-        assertEquals(Duration.ofSeconds(90), probe.fitted().timing().recoverWithin());
+        assertEquals(Timing.RECOVER_WITHIN, probe.fitted().timing().recoverWithin());
         assertEquals("walk", episodes.next(2, new ClusterUse()).strategy());
         assertTrue(episodes.next(3, new ClusterUse()).author() instanceof Bursts);
 
         for (int number = 4; number < 10; number++) {
             PlannedEpisode next = episodes.next(number, new ClusterUse());
             assertTrue(!next.isProbe() && next.fitted().breaks());
-            assertEquals(Duration.ofSeconds(90), next.fitted().timing().recoverWithin());
+            assertEquals(Timing.RECOVER_WITHIN, next.fitted().timing().recoverWithin());
         }
     }
 
@@ -220,7 +221,7 @@ final class EpisodesTest {
         Scenario second = episodes.next(3, use).fitted();
         assertEquals(second, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(second)));
         assertEquals(Trigger.Event.NEW_LEADER, second.triggers().get(0).event());
-        assertEquals(Duration.ofSeconds(90), second.timing().recoverWithin());
+        assertEquals(Timing.RECOVER_WITHIN, second.timing().recoverWithin());
     }
 
     private static List<String> families(PlannedEpisode episode) {

@@ -22,7 +22,7 @@ record ManPages(String version, LocalDate date) {
             .SH "EXIT STATUS"
             .TP
             .B 0
-            As expected.
+            Passed.
             .TP
             .B 1
             A violation, or an expected violation that was not found.

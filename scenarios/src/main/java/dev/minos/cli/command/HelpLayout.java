@@ -17,7 +17,8 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 public final class HelpLayout {
     private record Group(String title, String options) {}
 
-    private static final Group PLACES = new Group("Where the nodes run", "--hosts --compose --compose-nodes");
+    private static final Group PLACES =
+            new Group("Where the nodes run", "--hosts --compose --compose-nodes --compose-privileged");
     private static final Map<String, List<Group>> GROUPS = Map.of(
             "run",
             List.of(
@@ -54,6 +55,7 @@ public final class HelpLayout {
             UsageMessageSpec.SECTION_KEY_OPTION_LIST,
             UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
             UsageMessageSpec.SECTION_KEY_FOOTER);
+    private static final int WIDTH_OF_GROUPS = 100;
     private static final int UNWRAPPED_WIDTH = 2_000;
 
     private HelpLayout() {}
@@ -64,6 +66,7 @@ public final class HelpLayout {
         List<Group> groups = parent != null && parent.getParent() == null ? GROUPS.get(command.getCommandName()) : null;
         if (groups != null) {
             sections.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, new Grouped(groups));
+            command.getCommandSpec().usageMessage().width(WIDTH_OF_GROUPS);
         }
         for (String key : WRAPPED) {
             IHelpSectionRenderer section = Objects.requireNonNull(sections.get(key));
@@ -89,7 +92,7 @@ public final class HelpLayout {
 
     private static String options(Help help, List<Group> groups) {
         List<OptionSpec> others = new ArrayList<>(help.commandSpec().options());
-        others.removeIf(OptionSpec::hidden);
+        others.removeIf(option -> option.hidden() || option.usageHelp() || option.versionHelp());
         StringBuilder text = new StringBuilder();
         for (Group group : groups) {
             List<OptionSpec> members = new ArrayList<>();
@@ -99,9 +102,20 @@ public final class HelpLayout {
                     members.add(option);
                 }
             }
-            text.append("\n" + group.title() + ":\n" + help.optionListExcludingGroups(members));
+            text.append(rows(group.title(), members));
         }
-        return text + "\nOther options:\n" + help.optionListExcludingGroups(others);
+        return text + rows("Other options", others);
+    }
+
+    /** Lists options with one row each. Picocli's own table leaves less room for their descriptions. */
+    private static String rows(String title, List<OptionSpec> options) {
+        StringBuilder text = new StringBuilder(options.isEmpty() ? "" : "\n" + title + ":\n");
+        for (OptionSpec option : options) {
+            String names =
+                    String.join(", ", option.names()) + (option.arity().max() == 0 ? "" : "=" + option.paramLabel());
+            text.append("  %-20s  %s\n".formatted(names, String.join(" ", option.description())));
+        }
+        return text.toString();
     }
 
     /** Picocli also breaks lines after a dot or a slash, so it gets more room than it needs. */

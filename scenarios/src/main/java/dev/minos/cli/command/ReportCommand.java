@@ -8,6 +8,7 @@ import dev.minos.report.ComparisonPage;
 import dev.minos.report.ReportPage;
 import dev.minos.scenario.internal.judge.stored.Standing;
 import dev.minos.search.finding.Entry;
+import dev.minos.search.finding.FindingGroup;
 import dev.minos.search.finding.FindingText;
 import dev.minos.search.finding.Journal;
 import dev.minos.search.finding.SearchDirectory;
@@ -67,10 +68,10 @@ final class ReportCommand extends Subcommand {
             check(after);
         }
         if (after != null) {
-            spec.commandLine()
-                    .getOut()
-                    .println(ComparisonPage.write(run, after, spec.commandLine().getErr()::println));
-            return exitsWithVerdict ? ReportPage.recheck(after).outcome().exitCode() : ExitCode.AS_EXPECTED;
+            ComparisonPage.Result comparison =
+                    ComparisonPage.compare(run, after, spec.commandLine().getErr()::println);
+            spec.commandLine().getOut().println(comparison.file());
+            return exitsWithVerdict ? comparison.outcome().exitCode() : ExitCode.AS_EXPECTED;
         }
         Standing standing = Standing.of(run);
         ReportPage.Written page = ReportPage.recheck(run);
@@ -100,7 +101,8 @@ final class ReportCommand extends Subcommand {
         Path page = searches.size() == 1 ? searches.get(0).resolve("report.html") : run.resolve("merged.html");
         Files.writeString(
                 page.resolveSibling(searches.size() == 1 ? "junit.xml" : "merged.xml"), FindingText.junit(all));
-        Stream<String> fresh = all.newFindings().stream().map(FindingText::headline);
+        Stream<String> fresh =
+                all.groups().stream().filter(FindingGroup::isNew).map(group -> FindingText.headline(group, all));
         // Text from a journal must not move the cursor.
         Stream.concat(
                         Stream.of(all.sentence()),

@@ -131,6 +131,12 @@ public final class Connection {
         return capital.endsWith(".") ? capital : capital + ".";
     }
 
+    /** Returns advice for a request that reached no node; empty if the user has named the nodes, or started them. */
+    String advice() throws IOException {
+        boolean isGuessed = endpoints.isEmpty() && addresses().equals(List.of(NOBODY_SAID));
+        return isGuessed ? " Start a cluster with 'minos cluster up --background', or name yours with --endpoint." : "";
+    }
+
     private List<String> addresses() throws IOException {
         List<String> said = endpoints;
         String environment = System.getenv("MINOS_ENDPOINT");

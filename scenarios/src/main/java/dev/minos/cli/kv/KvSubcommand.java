@@ -79,7 +79,8 @@ public abstract class KvSubcommand implements Callable<Integer> {
         } catch (UnknownOutcomeException e) {
             return fail(e, ExitCode.UNKNOWN);
         } catch (KvException e) {
-            return fail(e, ExitCode.TESTBED);
+            note(Connection.sentence(e) + connection.advice());
+            return ExitCode.TESTBED;
         } catch (IllegalArgumentException e) {
             throw new UsageException(Connection.sentence(e));
         }

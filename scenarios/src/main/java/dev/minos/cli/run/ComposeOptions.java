@@ -28,16 +28,15 @@ public final class ComposeOptions {
     @Option(
             names = "--compose",
             paramLabel = "FILE",
-            description =
-                    "Compose project that defines the nodes; repeatable. Minos runs a private copy (docs/guides/compose.md).")
+            description = "Compose project of the nodes; repeatable (docs/guides/compose.md).")
     private List<Path> files = new ArrayList<>();
 
     @Option(
             names = "--compose-nodes",
-            paramLabel = "SERVICE[:PORT],...",
+            paramLabel = "NAME[:PORT],...",
             split = ",",
             hideParamSyntax = true,
-            description = "Services that are the nodes, and their client ports. Default: found in the project.")
+            description = "Services that are the nodes, and their ports. Default: found in the project.")
     private List<String> nodes = new ArrayList<>();
 
     @Option(

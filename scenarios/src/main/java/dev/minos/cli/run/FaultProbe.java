@@ -6,17 +6,17 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.Injection;
 import dev.minos.fault.Injector;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.testbed.Place;
 import dev.minos.testbed.fit.FaultSupport;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The part of {@code minos probe} that concerns a file's fault commands or, if Minos starts the nodes, its operations. */
-record FaultProbe(Place place, boolean hasCommands, PrintWriter terminal) {
+record FaultProbe(Place place, boolean hasCommands, Console console) {
     /** One for each pair of commands. */
     private List<String> verbs() {
         return Stream.of("kill", "pause", "isolate")
@@ -37,9 +37,8 @@ record FaultProbe(Place place, boolean hasCommands, PrintWriter terminal) {
 
     void list() {
         List<String> names = operations().stream().map(AdminFault::operation).toList();
-        terminal.println((names.isEmpty() ? "fault commands: " : "operations: ")
+        console.say((names.isEmpty() ? "fault commands: " : "operations: ")
                 + String.join(", ", names.isEmpty() ? verbs() : names) + " (only --faults runs them)");
-        terminal.flush();
     }
 
     /** Stops at the first fault that cannot be injected, verified or healed. */
@@ -60,8 +59,7 @@ record FaultProbe(Place place, boolean hasCommands, PrintWriter terminal) {
                         throw new IOException("'" + entry.fault() + "' failed: " + entry.reason() + ".");
                     }
                 }
-                terminal.println(injection.fault() + ": took effect and was healed");
-                terminal.flush();
+                console.say(injection.fault() + ": took effect and was healed");
             }
         }
     }

@@ -98,7 +98,7 @@ public final class MaelstromCommand extends Subcommand {
             Scenario whole = options.scenario(first + i);
             Scenario scenario = stopAtViolation ? whole.withStopAtViolation() : whole;
             Suite suite = new Suite(scenario.name(), scenario.description(), List.of(scenario));
-            code = Running.exitCode(new Running(spec, place, first + i, out.path(), style).perform(suite));
+            code = new Running(spec, place, first + i, out.path(), style).perform(suite);
         }
         return code;
     }

@@ -1,10 +1,10 @@
 package dev.minos.cli.run;
 
-import dev.minos.cli.support.UsageException;
 import dev.minos.scenario.internal.judge.stored.RunInfo;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.system.described.SystemDescription;
+import dev.minos.system.described.SystemFile;
 import dev.minos.testbed.Place;
 import dev.minos.testbed.Places;
 import java.io.File;
@@ -36,8 +36,12 @@ final class NamedRun {
 
     Place place(RunDirectory run, ComposeOptions compose, PrintWriter terminal) throws IOException {
         if (system == null) {
-            requirePaths(run, terminal);
-            return Places.ofRun(run, compose.choice());
+            String here = directoryOfFiles(run, terminal);
+            if (here == null) {
+                return Places.ofRun(run, compose.choice());
+            }
+            String text = Files.readString(run.system()).replace("{here}", here);
+            return Places.ofRun(run, Places.of(SystemFile.parse(run.system().toString(), text)), compose.choice());
         }
         Place place = Places.ofRun(run, Places.of(system), compose.choice());
         place.read(run.scenario()); // Reports a read mode that this system lacks.
@@ -64,13 +68,13 @@ final class NamedRun {
     }
 
     /**
-     * Checks that the files which the run's system file names still exist. Their paths are relative to the working
-     * directory, which may have changed.
+     * Returns the directory in which the run was made, if only that has the files which its system file names below
+     * {@code {here}}, and otherwise null.
      */
-    private static void requirePaths(RunDirectory run, PrintWriter terminal) throws IOException {
+    private static @Nullable String directoryOfFiles(RunDirectory run, PrintWriter terminal) throws IOException {
         String then = RunInfo.read(run.path()).directory();
         if (!Files.exists(run.system()) || then.equals(System.getProperty("user.dir"))) {
-            return;
+            return null;
         }
         for (String path : BELOW_HERE
                 .matcher(Files.readString(run.system()))
@@ -81,12 +85,13 @@ final class NamedRun {
             if (new File(path).exists()) {
                 continue;
             }
-            String lack = "system file names {here}/" + path + ", which is not in the working directory";
             if (!then.isEmpty() && new File(then, path).exists()) {
-                throw new UsageException("The run's " + lack + ". Run the command in " + then + ".");
+                return then;
             }
             // This is only a notice, because the store may be meant to create the file.
-            terminal.println("system   the run's " + lack);
+            terminal.println(
+                    "warning: the run's system file names {here}/" + path + ", which is not in the working directory");
         }
+        return null;
     }
 }

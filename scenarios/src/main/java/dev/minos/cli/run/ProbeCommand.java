@@ -1,16 +1,18 @@
 package dev.minos.cli.run;
 
 import dev.minos.cli.support.ExitCode;
-import dev.minos.cli.support.MaskedOutput;
+import dev.minos.cli.support.Narration;
 import dev.minos.cli.support.OptionValues;
 import dev.minos.cli.support.UsageException;
 import dev.minos.drivers.preflight.Probeable;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.fault.internal.support.Trees;
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.describe.Plural;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.judge.failure.CrashScan;
 import dev.minos.scenario.internal.record.Note;
 import dev.minos.scenario.internal.record.RunDirectory;
@@ -22,6 +24,7 @@ import dev.minos.system.SystemUnderTest;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.internal.host.NodeOutput;
 import dev.minos.system.internal.spi.ForwardingSystem;
+import dev.minos.system.internal.spi.Secrets;
 import dev.minos.testbed.Links;
 import dev.minos.testbed.Masking;
 import dev.minos.testbed.Place;
@@ -29,12 +32,11 @@ import dev.minos.testbed.Places;
 import dev.minos.testbed.builtin.Catalogue;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -50,7 +52,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "probe",
         mixinStandardHelpOptions = true,
-        description = "Check a system file against a healthy cluster and print each request and response.",
+        description = "Check a system file against a healthy cluster, and record each request and response.",
         footer = {
             "",
             "Exit codes: 0 the file matches the store; 3 the cluster did not start or stay up, or a fault failed;",
@@ -81,7 +83,7 @@ public final class ProbeCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Directory that keeps the nodes' logs if the probe fails. Default: runs.")
+            description = "Directory for probe.txt, and for the nodes' logs if the probe fails. Default: runs.")
     private Path out = Path.of("runs");
 
     @Mixin
@@ -102,9 +104,8 @@ public final class ProbeCommand implements Callable<Integer> {
             throw new UsageException("Only a system file can be probed, such as etcd or mine.yaml: give --system.");
         }
         Place place = compose.around(Places.on(described, hosts));
-        MaskedOutput.install(spec.commandLine(), place.store().secrets(), false);
-        FaultProbe faults = new FaultProbe(
-                place, description.hasFaultCommands(), spec.commandLine().getOut());
+        Narration narration = new Narration(spec.commandLine(), place.store().secrets(), false);
+        FaultProbe faults = new FaultProbe(place, description.hasFaultCommands(), narration.console());
         if (triesFaults && faults.isEmpty()) {
             throw new UsageException(
                     "--faults runs the commands under 'faults' or 'operations', and " + file + " has none.");
@@ -113,19 +114,37 @@ public final class ProbeCommand implements Callable<Integer> {
         if (Relaunch.isDue(place, false, Stream.empty())) {
             return Relaunch.call(spec, place);
         }
+        return narration.around(() -> probe(place, healthy, faults, narration));
+    }
+
+    private int probe(Place place, Scenario healthy, FaultProbe faults, Narration narration)
+            throws IOException, InterruptedException {
         RunDirectory directory = new RunDirectory(Files.createTempDirectory(Files.createDirectories(out), "probe-"));
-        try (Closeable masking = Masking.of(
-                place.store().secrets(), directory.path(), spec.commandLine().getOut()::println)) {
-            probe(place, healthy, faults, directory);
+        Transcript transcript = new Transcript(narration.console());
+        try (Closeable masking = Masking.of(place.store().secrets(), directory.path(), narration.console()::say);
+                Closeable saving = () ->
+                        transcript.save(out.resolve("probe.txt"), place.store().secrets(), narration)) {
+            probe(place, healthy, faults, directory, transcript);
             Trees.remove(directory.path());
+        } catch (IOException e) {
+            if (Files.isDirectory(directory.nodes())) {
+                narration.labelled("logs", directory.nodes());
+            } else {
+                Trees.remove(directory.path());
+            }
+            throw e;
         }
+        narration.result(
+                Conclusion.EXPECTED,
+                "the system file matches the store in " + Plural.count(transcript.exchanges, "request") + ", with "
+                        + Plural.count(transcript.warnings, "warning") + ".");
         return ExitCode.AS_EXPECTED;
     }
 
-    private void probe(Place place, Scenario healthy, FaultProbe faults, RunDirectory directory)
+    private void probe(Place place, Scenario healthy, FaultProbe faults, RunDirectory directory, Transcript transcript)
             throws IOException, InterruptedException {
         try (SystemUnderTest system = place.make(healthy, directory, 1, Links.AS_NEEDED)) {
-            probe(system, healthy.workload(), directory);
+            probe(system, healthy.workload(), directory, transcript);
             if (!faults.isEmpty()) {
                 faults.list();
                 if (triesFaults) {
@@ -133,13 +152,6 @@ public final class ProbeCommand implements Callable<Integer> {
                     requireNoCrash(system, directory);
                 }
             }
-        } catch (IOException e) {
-            if (Files.isDirectory(directory.nodes())) {
-                spec.commandLine().getOut().println("logs     " + directory.nodes());
-            } else {
-                Trees.remove(directory.path());
-            }
-            throw e;
         }
     }
 
@@ -157,40 +169,36 @@ public final class ProbeCommand implements Callable<Integer> {
         return OptionValues.within("--nodes", nodes, 1, RunCommand.MOST_NODES);
     }
 
-    private void probe(SystemUnderTest system, Workload workload, RunDirectory directory)
+    private static void probe(SystemUnderTest system, Workload workload, RunDirectory directory, Transcript transcript)
             throws IOException, InterruptedException {
-        PrintWriter terminal = spec.commandLine().getOut();
-        terminal.println("waiting for " + String.join(", ", system.nodes()));
-        terminal.flush();
+        Console console = transcript.console;
+        console.show("waiting for " + String.join(", ", system.nodes()));
         system.start(START_PATIENCE);
-        terminal.println("ready: " + system.states());
+        console.say("ready: " + system.states());
         for (ReadMode mode : system.readModes()) {
-            terminal.println("read mode " + mode.name() + ": guarantee "
+            console.say("read mode " + mode.name() + ": guarantee "
                     + mode.guarantee().text() + ", role " + mode.role().text());
         }
         List<String> capabilities =
                 system.capabilities().stream().map(Capability::name).sorted().toList();
-        terminal.println("capabilities: " + (capabilities.isEmpty() ? "none" : String.join(", ", capabilities)));
-        Printer printer = new Printer(terminal);
+        console.say("capabilities: " + (capabilities.isEmpty() ? "none" : String.join(", ", capabilities)));
+        console.show("sending requests");
         boolean isComplete = ForwardingSystem.find(system, Probeable.class)
                 .orElseThrow()
-                .probe(printer::exchanged, printer::warned, () -> false);
+                .probe(transcript::exchanged, transcript::warned, () -> false);
         requireNoCrash(system, directory);
         if (!isComplete) {
             throw new IOException(String.valueOf(system.loss()));
         }
-        terminal.println();
         try (BaselineMeter meter = new BaselineMeter(system, workload, () -> false)) {
             Baseline baseline = meter.measure(null);
-            baseline.lines(system.members()).forEach(terminal::println);
+            baseline.lines(system.members()).forEach(console::say);
             if (baseline.wrongRead() != null) {
-                printer.warned(baseline.wrongRead() + ", which fails a run");
+                transcript.warned(baseline.wrongRead() + ", which fails a run");
             }
             meter.deleteKeys();
         }
         requireNoCrash(system, directory);
-        terminal.println(file + " matches the store: " + printer.exchanges + " requests, "
-                + Plural.count(printer.warnings, "warning") + ".");
     }
 
     /**
@@ -216,33 +224,32 @@ public final class ProbeCommand implements Callable<Integer> {
                 + (exit.code() == 0 ? " (A node must stay in the foreground.)" : ""));
     }
 
-    /** Prints every exchange of the probe. An exchange that repeats while the preflight waits is printed only once. */
-    private static final class Printer {
-        private final PrintWriter terminal;
-        private final Set<String> printed = new HashSet<>();
+    /** Collects the exchanges of the probe. One that repeats while the preflight waits is kept only once. */
+    private static final class Transcript {
+        private final Console console;
+        private final Set<String> texts = new LinkedHashSet<>();
         private int exchanges;
         private int warnings;
 
-        Printer(PrintWriter terminal) {
-            this.terminal = terminal;
+        Transcript(Console console) {
+            this.console = console;
         }
 
         void exchanged(String exchange) {
             exchanges++;
-            if (printed.add(exchange)) {
-                print(exchange);
-            }
+            texts.add(exchange);
         }
 
         void warned(String text) {
             warnings++;
-            print("warning: " + text);
+            console.say("warning: " + text);
         }
 
-        private void print(String text) {
-            terminal.println();
-            terminal.println(text);
-            terminal.flush();
+        void save(Path file, Secrets secrets, Narration narration) throws IOException {
+            if (!texts.isEmpty()) {
+                narration.labelled(
+                        "requests", Files.writeString(file, secrets.masked(String.join("\n\n", texts)) + "\n"));
+            }
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.minos.cli.run;
 
 import dev.minos.cli.support.UsageException;
-import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.describe.file.ScenarioBuilder;
@@ -13,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -102,14 +100,12 @@ record RecordedFailure(RecordedRun run, @Nullable Path finding) {
         Scenario scenario = ScenarioBuilder.of(
                 isReproduction ? written : recorded.scenario(),
                 draft -> draft.symptom = keepsSymptom || kind == null ? draft.symptom : kind.key());
-        boolean isSymptomNamed = isReproduction && recorded.outcome().equals(Conclusion.VIOLATED.text());
+
         return new Replay(
                 scenario,
                 recorded.unbroken() && !isReproduction,
                 scenario.seedOr(recorded.seed()),
                 recorded.packets(),
-                // The run's other violations are not what its reproduction is for.
-                isSymptomNamed ? Map.of() : recorded.verdicts(),
                 recorded.outcome());
     }
 }

@@ -10,6 +10,7 @@ import dev.minos.fault.internal.namespace.NamespaceTestbed;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.describe.file.ScenarioBuilder;
 import dev.minos.scenario.internal.describe.file.Suite;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.search.generate.Repertoire;
 import dev.minos.search.strategy.Nightly;
 import dev.minos.system.Capability;
@@ -48,9 +49,7 @@ import picocli.CommandLine.Parameters;
             "  minos run standard --system etcd",
             "  minos run mine.yaml --system store.yaml",
             "",
-            "Exit codes: 0 as expected; 1 violated, or an expected violation not found;",
-            "2 unknown; 3 the testbed itself failed; 64 wrong usage; 65 unreadable input,",
-            "or a system file that does not match its store."
+            "Exit codes: 0 passed; 1 failed; 2 unknown; 3 the testbed failed; 64 wrong usage; 65 bad input."
         })
 public final class RunCommand extends Subcommand {
 
@@ -58,22 +57,18 @@ public final class RunCommand extends Subcommand {
     private static final List<String> NETWORKS = List.of("auto", "proxy", "namespace");
 
     @Parameters(
-            paramLabel = "SCENARIO|SUITE|FILE.yaml",
+            paramLabel = "SCENARIO",
             description = "Scenarios, suites or scenario files to run. Default: the suite 'quick'.")
     private List<String> names = new ArrayList<>();
 
     @Option(
             names = "--system",
-            paramLabel = "NAME|FILE.yaml|CLASS",
+            paramLabel = "SYSTEM",
             defaultValue = Places.MINOS,
-            description = "System under test: a shipped system such as etcd, or a system file"
-                    + " (docs/reference/system.md). Default: minos, or the store that a Compose project runs.")
+            description = "System file, shipped system or class. Default: minos, or that of --compose.")
     private String system = Places.MINOS;
 
-    @Option(
-            names = "--seed",
-            paramLabel = "N",
-            description = "Random seed; overrides the scenario's. Printed at the start of the run.")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed, in place of the scenario's.")
     private @Nullable Long seed;
 
     @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes. Default: the scenario's.")
@@ -85,67 +80,56 @@ public final class RunCommand extends Subcommand {
     @Option(
             names = "--time",
             paramLabel = "30s",
-            description = "Duration of the fault phase. Default: the scenario's. For 'nightly', the"
-                    + " approximate duration of the whole suite (3h).")
+            description = "Duration of the faults, or of all of 'nightly'. Default: the scenario's, or 3h.")
     private @Nullable String time;
 
     @Option(
             names = "--reach-within",
             paramLabel = "60s",
-            description = "Longest wait for each condition of a scenario, such as a failover. Default: the scenario's.")
+            description = "Longest wait for a condition, such as a failover. Default: the scenario's.")
     private @Nullable String reachWithin;
 
     @Option(
             names = "--stop-at-violation",
-            description = "Check during the run, and stop at the first violation in a mode that has an"
-                    + " expectation. Register workloads only.")
+            description = "Stop at the first violation that is forbidden or expected. Registers only.")
     private boolean stopAtViolation;
 
     @Option(
             names = "--skip-unavailable",
-            description = "Skip the scenarios for which this machine lacks namespaces, FUSE or libfaketime, so"
-                    + " that the others can pass. Default: they are unknown.")
+            description = "Skip the scenarios that this machine cannot run. Default: they are unknown.")
     private boolean skipUnavailable;
 
-    @Option(names = "--knossos", description = "Ask Knossos for a second opinion. Register workloads only.")
+    @Option(names = "--knossos", description = "Ask Knossos for a second opinion. Registers only.")
     private boolean knossos;
 
     @Option(
             names = "--upgrade-to",
             paramLabel = "BUILD",
-            description = "Second build for scenarios that upgrade nodes, such as rolling-upgrade: a"
-                    + " built Minos source tree, a directory of jars or a class path. With a system"
-                    + " file, another program or a directory of programs.")
+            description = "Second build for upgrades: a built source tree, jars, or the store's programs.")
     private @Nullable String upgradeTo;
 
     @Option(
             names = "--network",
-            paramLabel = "auto|proxy|namespace",
+            paramLabel = "KIND",
             defaultValue = "auto",
-            description = "Mechanism for network faults: proxy (TCP proxies), namespace (packet level), or"
-                    + " auto (proxies unless a fault of the scenario needs namespaces).")
+            description = "proxy, namespace or auto. Default: proxies, unless a fault needs namespaces.")
     private String network = "auto";
 
-    @Option(
-            names = "--pcap",
-            description = "Capture all packets between the nodes in packets.pcap (namespace network).")
+    @Option(names = "--pcap", description = "Capture the packets between the nodes in packets.pcap.")
     private boolean pcap;
 
-    @Option(
-            names = "--no-preflight",
-            description = "Skip the check of the system file against the healthy cluster (see 'minos probe').")
+    @Option(names = "--no-preflight", description = "Skip the check of the system file against the healthy cluster.")
     private boolean noPreflight;
 
     @Option(
             names = "--fresh-clusters",
-            description = "Start a new cluster for each scenario. Default: consecutive compatible scenarios share one,"
-                    + " each with its own keys.")
+            description = "Start a cluster for each scenario. Default: compatible ones share one.")
     private boolean freshClusters;
 
     @Option(
             names = "--hosts",
             paramLabel = "FILE",
-            description = "Start the nodes and inject faults on these hosts, over SSH (docs/guides/remote.md).")
+            description = "Start the nodes on these hosts, over SSH (docs/guides/remote.md).")
     private @Nullable Path hosts;
 
     @Mixin
@@ -160,10 +144,7 @@ public final class RunCommand extends Subcommand {
             description = "Port of the live page. Default: 0, any free port.")
     private @Nullable Integer livePort;
 
-    @Option(
-            names = "--json",
-            description = "Print one JSON document on standard output at the end; all other output goes to"
-                    + " standard error.")
+    @Option(names = "--json", description = "Print the result as JSON, and all else on standard error.")
     private boolean json;
 
     @Mixin
@@ -200,13 +181,12 @@ public final class RunCommand extends Subcommand {
                     ? Relaunch.call(spec, place, "--seed", Long.toString(drawn))
                     : Relaunch.call(spec, place);
         }
-        suite = new Prerequisites(place, style.links(), Machine::missing)
-                .applyTo(suite, skipUnavailable, spec.commandLine().getErr()::println);
+        suite = new Prerequisites(place, style.links(), Machine::missing).applyTo(suite, skipUnavailable, this::tell);
         Running running = new Running(spec, place, chosen, out.path(), style);
         if (knossos) {
             running.askKnossos();
         }
-        return Running.exitCode(noPreflight ? running.perform(suite) : running.performAfterPreflight(suite));
+        return noPreflight ? running.perform(suite) : running.performAfterPreflight(suite);
     }
 
     private Place place() throws IOException {
@@ -234,8 +214,7 @@ public final class RunCommand extends Subcommand {
 
     private Suite fitted(Suite suite, Place place) {
         // Inside namespaces the same was told before.
-        Consumer<String> told =
-                NamespaceTestbed.inside() ? line -> {} : spec.commandLine().getErr()::println;
+        Consumer<String> told = NamespaceTestbed.inside() ? line -> {} : this::tell;
         Suite fitted = Testbed.fitted(suite, names, place, told);
         if (clients != null) {
             fitted.scenarios().stream()
@@ -244,6 +223,10 @@ public final class RunCommand extends Subcommand {
                             + " runs without the availability check, which needs a client at every node"));
         }
         return fitted;
+    }
+
+    private void tell(String text) {
+        spec.commandLine().getErr().println(Console.wrapped("", text));
     }
 
     private Suite suite(long drawn, Place place) throws IOException {

@@ -5,39 +5,29 @@ import dev.minos.checker.Engine;
 import dev.minos.checker.Linearizability;
 import dev.minos.checker.Verdict;
 import dev.minos.cli.support.Interruption;
-import dev.minos.cli.support.MaskedOutput;
-import dev.minos.cli.support.Terminal;
+import dev.minos.cli.support.Narration;
 import dev.minos.cli.support.UsageException;
-import dev.minos.drivers.maelstrom.NodeProgram;
 import dev.minos.history.History;
 import dev.minos.report.LiveServer;
 import dev.minos.report.ReportPage;
-import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.describe.Reason;
 import dev.minos.scenario.internal.describe.file.Suite;
-import dev.minos.scenario.internal.execute.Progress;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.execute.SuiteRun;
 import dev.minos.scenario.internal.execute.reuse.Systems;
 import dev.minos.scenario.internal.explain.ResultsJson;
-import dev.minos.scenario.internal.explain.ViolationText;
-import dev.minos.scenario.internal.judge.mode.Judge;
-import dev.minos.scenario.internal.judge.stored.RunInfo;
-import dev.minos.scenario.internal.record.Note;
+import dev.minos.scenario.internal.record.MaskedFiles;
 import dev.minos.scenario.internal.record.RunDirectory;
-import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.search.strategy.Nightly;
-import dev.minos.system.internal.spi.UnexplainedResponses;
 import dev.minos.testbed.Clusters;
 import dev.minos.testbed.Links;
 import dev.minos.testbed.Masking;
 import dev.minos.testbed.Place;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -49,16 +39,14 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Runs scenarios for a command: says what goes on, and at the end what it means. An instance belongs to one thread. */
 final class Running {
     private static final long LONGEST_HISTORY = 100 << 20;
-    private static final int MAX_UNEXPLAINED = 5;
 
     private final CommandSpec spec;
     private final Place place;
     private final long seed;
     private final Path out;
     private final Style style;
-    private final Terminal people;
-    private final PrintWriter terminal;
-    private @Nullable Closing closing;
+    private final Narration narration;
+    private @Nullable Replaying replaying;
     private Engine engine = Engine.AUTO;
 
     /**
@@ -74,9 +62,9 @@ final class Running {
         }
     }
 
-    /** Prints the last lines, given the runs that began. */
-    interface Closing {
-        void accept(List<RunResult> begun) throws IOException;
+    /** Prints the next step and the result of replays, given those that began. */
+    interface Replaying {
+        void conclude(List<RunResult> begun, Conclusion outcome, Narration narration) throws IOException;
     }
 
     Running(CommandSpec spec, Place place, long seed, Path out, Style style) {
@@ -85,16 +73,12 @@ final class Running {
         this.seed = seed;
         this.out = out;
         this.style = style;
-        MaskedOutput.install(spec.commandLine(), place.store().secrets(), style.json());
-        this.people = style.json()
-                ? Terminal.standardError(spec.commandLine().getErr())
-                : Terminal.standardOutput(spec.commandLine().getOut());
-        this.terminal = people.out();
+        this.narration = new Narration(spec.commandLine(), place.store().secrets(), style.json());
     }
 
-    /** Replaces the next steps at the end of the output. After Ctrl-C, the process ends before {@link #perform} returns. */
-    Running closingWith(Closing lastLines) {
-        closing = lastLines;
+    /** Makes the scenarios replays of one run. After Ctrl-C, the process ends before {@link #perform} returns. */
+    Running asReplays(Replaying ending) {
+        replaying = ending;
         return this;
     }
 
@@ -109,17 +93,14 @@ final class Running {
         engine = Engine.BOTH;
     }
 
-    /** Runs a suite, writes the matrix and the page, and returns the result of each scenario. */
-    List<RunResult> perform(Suite suite) throws IOException, InterruptedException {
-        return perform(suite, clusters(null));
+    /** Runs a suite, writes its page, and returns the exit code. */
+    int perform(Suite suite) throws InterruptedException {
+        return narration.around(() -> perform(suite, clusters(null)));
     }
 
-    /**
-     * Runs a suite like {@link #perform(Suite)}, but checks a system file against the first cluster before any client
-     * starts.
-     */
-    List<RunResult> performAfterPreflight(Suite suite) throws IOException, InterruptedException {
-        return perform(suite, clusters(this::warn));
+    /** Runs a suite like {@link #perform(Suite)}, but checks a system file against the first cluster before any client starts. */
+    int performAfterPreflight(Suite suite) throws InterruptedException {
+        return narration.around(() -> perform(suite, clusters(narration.console()::say)));
     }
 
     private Clusters clusters(@Nullable Consumer<String> preflight) {
@@ -127,27 +108,16 @@ final class Running {
         return spec.commandLine().getParseResult().hasMatchedOption("--clients") ? clusters.keepingLoads() : clusters;
     }
 
-    private void warn(String text) {
-        // Replaces the progress line, if there is one.
-        terminal.println((people.rewritable() ? "\r\033[K" : "") + text);
-        terminal.flush();
-    }
-
-    private List<RunResult> perform(Suite suite, Systems systems) throws IOException, InterruptedException {
+    private int perform(Suite suite, Systems systems) throws IOException, InterruptedException {
         boolean drawsByOne = isOne(suite) || suite.scenarios().stream().allMatch(one -> one.seed() == null);
-        terminal.println("seed " + seed
-                + (!spec.optionsMap().containsKey("--seed")
-                        ? ""
-                        : drawsByOne
-                                ? "  (to repeat: --seed " + seed + ")"
-                                : "  (for scenarios without a seed of their own)"));
+        narration.console().line("seed " + seed + (drawsByOne ? "" : "  (for scenarios without a seed of their own)"));
         RunDirectory directory = RunDirectory.create(out, suite.name(), Instant.now(), seed);
         ScenarioRun.Setup setup = new ScenarioRun.Setup(
                 seed,
                 isOne(suite) ? null : suite.name(),
                 String.join(" ", spec.commandLine().getParseResult().originalArgs()),
                 systems,
-                new Progress.Display(terminal, people.rewritable()));
+                narration.console());
         if (suite.name().equals(Nightly.NAME)) {
             setup = setup.withDrawnFaults();
         }
@@ -155,15 +125,16 @@ final class Running {
     }
 
     /** Runs a suite in a directory. A live page that follows the runs changes neither them nor their results. */
-    private List<RunResult> perform(Suite suite, ScenarioRun.Setup setup, RunDirectory directory)
+    private int perform(Suite suite, ScenarioRun.Setup setup, RunDirectory directory)
             throws IOException, InterruptedException {
         boolean isWatched = style.livePort() >= 0;
+        SuiteText text = new SuiteText(narration, suite, scenario -> label(scenario, suite));
         LiveRuns live =
                 new LiveRuns(suite, seed, directory.path(), place.store().secrets());
         SuiteRun fresh = new SuiteRun(suite, isWatched ? setup.watchedBy(live::began) : setup, directory, result -> {
             live.ended(result);
             if (wasRun(result, suite, directory)) {
-                tell(result, suite);
+                text.row(result);
             }
         });
         SuiteRun run = style.reusesClusters() ? fresh.reusingClusters() : fresh;
@@ -172,26 +143,29 @@ final class Running {
         try (Interruption interruption = Interruption.of(live::stop);
                 LiveServer server = isWatched ? LiveServer.start(live, style.livePort()) : null) {
             if (server != null) {
-                terminal.println("live     " + server.address());
-                terminal.flush();
+                narration.labelled("live", server.address());
             }
             List<RunResult> results;
-            try (Closeable masking = Masking.of(place.store().secrets(), directory.path(), this::warn)) {
+            try (Closeable masking = Masking.of(place.store().secrets(), directory.path(), narration.console()::say)) {
                 results = run.run();
             }
             live.over();
-            interruption.exitCode(exitCode(results));
-            Path page = conclude(suite, results, directory);
+            Conclusion outcome =
+                    Conclusion.worst(results.stream().map(RunResult::conclusion).toList());
+            interruption.exitCode(outcome.exitCode());
+            Path page = conclude(text, suite, results, directory);
             if (server != null && page != null) {
                 server.finish(page);
             }
-            return results;
+            return outcome.exitCode();
         }
     }
 
-    static int exitCode(List<RunResult> results) {
-        return Conclusion.worst(results.stream().map(RunResult::conclusion).toList())
-                .exitCode();
+    private String label(Scenario scenario, Suite suite) {
+        List<String> names = suite.scenarios().stream().map(Scenario::name).toList();
+        return replaying == null
+                ? scenario.name()
+                : "replay " + (names.indexOf(scenario.name()) + 1) + " of " + names.size();
     }
 
     /**
@@ -204,54 +178,43 @@ final class Running {
                         && Files.exists(directory.history())
                         && Files.size(directory.history()) > LONGEST_HISTORY;
         if (tooLong) {
-            terminal.println("report   none: the history is too long");
+            narration.labelled("report", "none: the history is too long");
             return null;
         }
         try {
             Path page = ReportPage.write(directory.path());
-            terminal.println("report   " + page);
+            narration.labelled("report", directory.path().resolve(ReportPage.FILE));
             return page;
         } catch (IOException e) {
-            terminal.println("report   none: " + Reason.of(e));
+            narration.labelled("report", "none: " + Reason.of(e));
             return null;
         }
     }
 
-    /** Prints the summary of the runs and returns their page, or null if there is none. */
-    private @Nullable Path conclude(Suite suite, List<RunResult> results, RunDirectory directory) throws IOException {
-        terminal.println();
+    /** Prints the end of the output, and returns the page of the runs, or null if there is none. */
+    private @Nullable Path conclude(SuiteText text, Suite suite, List<RunResult> results, RunDirectory directory)
+            throws IOException {
+        narration.console().show("writing the report");
         List<RunResult> begun = results.stream()
                 .filter(result -> wasRun(result, suite, directory))
                 .toList();
-        terminal.print(new Matrix(people.colours()).of(begun, suite.skipped()));
-        if (begun.size() < results.size()) {
-            terminal.println("Not run: " + (results.size() - begun.size()) + " of " + results.size()
-                    + " scenarios, because the suite was interrupted.");
-        }
-        terminal.println();
-        ModeTable comparison = new ModeTable(begun);
-        List<String> rows = comparison.rows();
-        if (!rows.isEmpty()) {
-            rows.forEach(terminal::println);
-            comparison.notes().forEach(note -> terminal.println("  " + note));
-            terminal.println();
-        }
+        Conclusion outcome =
+                Conclusion.worst(results.stream().map(RunResult::conclusion).toList());
+        text.conclude(
+                begun,
+                outcome == Conclusion.EXPECTED && replaying == null,
+                place.carriesMessages() ? "the protocol does not allow" : "no rule of the system file matches");
         Path page = page(suite, directory);
-        terminal.println("recheck  " + ReplayLine.command("check", directory.path()));
-        if (closing != null) {
-            closing.accept(begun);
-        } else {
-            NextSteps next = new NextSteps(terminal, out);
-            for (Path run :
-                    NextSteps.failed(results).stream().limit(NextSteps.MAX_RUNS).toList()) {
-                next.afterFailure(run);
-            }
-        }
-        terminal.flush();
         if (style.json()) {
-            PrintWriter machine = spec.commandLine().getOut();
-            machine.print(ResultsJson.of(suite, seed, directory.path(), page, results));
-            machine.flush();
+            narration.console().close();
+            String document = ResultsJson.of(suite, seed, directory.path(), page, results);
+            spec.commandLine().getOut().print(new MaskedFiles(place.store().secrets()).json(document));
+            spec.commandLine().getOut().flush();
+        }
+        if (replaying == null) {
+            text.end(results, begun, out);
+        } else {
+            replaying.conclude(begun, outcome, narration);
         }
         return page;
     }
@@ -262,76 +225,6 @@ final class Running {
      */
     private static boolean wasRun(RunResult result, Suite suite, RunDirectory directory) {
         return isOne(suite) || !result.directory().equals(directory.path());
-    }
-
-    private void tell(RunResult result, Suite suite) {
-        String format = result.conclusion() == Conclusion.EXPECTED ? "%-16s %s%n" : "%n%s: %s%n";
-        terminal.printf(format, result.scenario().name(), result.sentence());
-        String basis = result.verdict().conditions().reached().text();
-        if (result.conclusion() == Conclusion.EXPECTED && !basis.isEmpty()) {
-            terminal.printf("%-16s the test covered %s%n", "", basis);
-        }
-        String recovery = RecoveryText.of(result.windows(), RunInfo.of(result).endedNanos());
-        if (!recovery.isEmpty()) {
-            terminal.printf("%-16s %s%n", "", recovery);
-        }
-        ConditionsText.notChecked(result).forEach(line -> terminal.printf("%-16s %s%n", "", line));
-        ConditionsText.of(result).forEach(line -> terminal.printf("%-16s %s%n", "", line));
-        if (engine == Engine.BOTH) {
-            for (ModeResult mode : result.modes()) {
-                List<String> counts = mode.details().getOrDefault(Judge.KNOSSOS, List.of("was not asked"));
-                terminal.printf("%-16s %s: Knossos %s%n", "", mode.mode(), String.join(", ", counts));
-            }
-        }
-        tellNodeFailure(result);
-        tellUnexplained(result);
-        ViolationText.below(result).forEach(terminal::println);
-        if (suite.scenarios().size() > 1 && result.conclusion() != Conclusion.EXPECTED) {
-            new ModeTable(List.of(result)).rows().forEach(row -> terminal.println("  " + row));
-        }
-        terminal.flush();
-    }
-
-    /**
-     * Prints the failure of a node program, also beside an anomaly, without what the verdict says already. A signal
-     * ends the nodes too, and is no failure.
-     */
-    private void tellNodeFailure(RunResult result) {
-        Path file = new RunDirectory(result.directory()).nodes().resolve(NodeProgram.FAILURE_FILE);
-        try {
-            if (result.cause() != Cause.INTERRUPTED && Files.exists(file)) {
-                String text = Files.readString(file);
-                String first = text.substring(0, text.indexOf(". ") + 1);
-                String news =
-                        result.verdict().notes().has(Note.Effect.STORE_FAILED) ? text.substring(first.length()) : text;
-                news.stripLeading().lines().forEach(line -> terminal.println("  " + line));
-            }
-        } catch (IOException e) {
-            terminal.println("  " + Reason.of(e));
-        }
-    }
-
-    /**
-     * Prints the responses that nothing explains. The errors of a store that has failed are its symptoms, so no rule is
-     * suggested for them.
-     */
-    private void tellUnexplained(RunResult result) {
-        List<UnexplainedResponses> unexplained = result.verdict().recorded().unexplained();
-        long count = unexplained.stream().mapToLong(UnexplainedResponses::count).sum();
-        if (count > 0) {
-            terminal.printf(
-                    "%-16s %d %s that %s (a write then counts as indeterminate, a read as failed):%n",
-                    "",
-                    count,
-                    count == 1 ? "response" : "responses",
-                    place.carriesMessages() ? "the protocol does not allow" : "no rule matches");
-            unexplained.stream().limit(MAX_UNEXPLAINED).forEach(one -> terminal.printf("%-16s   %s%n", "", one.text()));
-            unexplained.stream()
-                    .filter(one -> result.conclusion() != Conclusion.VIOLATED)
-                    .flatMap(one -> one.advice().stream())
-                    .findFirst()
-                    .ifPresent(advice -> terminal.printf("%-16s %s%n", "", advice));
-        }
     }
 
     /** Returns whether one scenario was asked for, and not a suite that happens to have one. */

@@ -2,16 +2,17 @@ package dev.minos.cli.run;
 
 import dev.minos.cli.support.ExitCode;
 import dev.minos.cli.support.Interruption;
-import dev.minos.cli.support.MaskedOutput;
+import dev.minos.cli.support.Narration;
 import dev.minos.cli.support.OptionValues;
 import dev.minos.cli.support.OutOption;
 import dev.minos.cli.support.Subcommand;
-import dev.minos.cli.support.Terminal;
 import dev.minos.cli.support.UsageException;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.describe.Plural;
 import dev.minos.scenario.internal.describe.file.ScenarioYaml;
-import dev.minos.scenario.internal.execute.Progress;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.execute.ScenarioRun;
+import dev.minos.scenario.internal.explain.Story;
 import dev.minos.scenario.internal.judge.failure.FailureKind;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.shrink.Replay;
@@ -25,13 +26,12 @@ import dev.minos.testbed.Masking;
 import dev.minos.testbed.Place;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -91,83 +91,92 @@ public final class ShrinkCommand extends Subcommand {
                 ? new Reproducer.Budget(USUAL_TIME, longest, times, trials)
                 : new Reproducer.Budget(OptionValues.duration("--time", time, longest), times, trials);
         RecordedFailure failure = RecordedFailure.of(run);
-        RunDirectory original = failure.run().files();
+
         Replay recorded = Replay.of(failure.run());
         FailureKind kind = failure.kind();
         if (kind == null) {
             throw new UsageException("The store did not fail in " + run + ", so there is nothing to shrink.");
         }
-        Place place = named.place(original, compose, spec.commandLine().getErr());
-        // Standard output has only the scenario, which is data.
-        MaskedOutput.installForErrors(spec.commandLine(), place.store().secrets());
-        PrintWriter terminal = spec.commandLine().getErr();
+        Place place =
+                named.place(failure.run().files(), compose, spec.commandLine().getErr());
+
         if (Relaunch.isDue(
                 place, recorded.packets(), Stream.of(recorded.scenario().needs()))) {
             return Relaunch.call(spec, place);
         }
-        named.noteChange(failure, place, terminal);
-        terminal.println("target   " + kind.description());
-        if (!recorded.outcome().equals(Conclusion.VIOLATED.text())) {
-            terminal.println("         this did not fail the run: its scenario expects or allows it");
-        }
+        // Standard output has only the scenario, which is data.
+        Narration narration = new Narration(spec.commandLine(), place.store().secrets(), true);
+        named.noteChange(failure, place, spec.commandLine().getErr());
+        boolean isTolerated = !recorded.outcome().equals(Conclusion.VIOLATED.text());
+        narration
+                .console()
+                .say(
+                        "target   ",
+                        Story.of(failure.run(), kind).title()
+                                + (isTolerated ? ", which its scenario expects or allows" : ""));
+        return narration.around(() -> shrink(failure, kind, place, budget, narration));
+    }
+
+    private int shrink(
+            RecordedFailure failure, FailureKind kind, Place place, Reproducer.Budget budget, Narration narration)
+            throws IOException, InterruptedException {
+        Replay recorded = Replay.of(failure.run());
+        Console console = narration.console();
         RunDirectory directory = RunDirectory.create(out.path(), "shrink", Instant.now(), recorded.seed());
         Files.writeString(directory.path().resolve(RecordedFailure.COMMANDS), failure.commands());
-        Reproducer.Workplace workplace =
-                new Reproducer.Workplace(setup(recorded, place, terminal), directory.path(), terminal::println);
-        Reproducer reproducer = Reproducer.of(original.path(), kind, true, workplace);
+        AtomicInteger runs = new AtomicInteger();
+        console.show("run 1");
+        Consumer<String> progress = line -> {
+            Console.Status status = new Console.Status(line, "run " + (runs.incrementAndGet() + 1));
+            console.show(() -> status);
+        };
+        Reproducer.Workplace workplace = new Reproducer.Workplace(setup(recorded, place), directory.path(), progress);
+        Reproducer reproducer = Reproducer.of(failure.run().files().path(), kind, true, workplace);
         try (Interruption interruption = Interruption.of(reproducer::interrupt)) {
             Reproduction result;
-            try (Closeable masking = Masking.of(place.store().secrets(), directory.path(), terminal::println)) {
+            try (Closeable masking = Masking.of(place.store().secrets(), directory.path(), console::say)) {
                 result = reproducer.shrink(budget);
             }
-            int code = conclude(result, directory, original, terminal);
-            if (result.latest() != null) {
-                Path shrunk = Objects.requireNonNullElse(failure.finding(), original.scenario());
-                terminal.println("summary  "
-                        + BugReport.write(
-                                result,
-                                kind,
-                                directory.path().resolve(Reproduction.FILE),
-                                shrunk,
-                                place.store().secrets()));
+            console.close();
+            if (!result.isReproduced()) {
+                narration.result(
+                        Conclusion.UNKNOWN,
+                        "the failure did not recur in " + Plural.count(runs.get(), "run") + ". Try a larger --times"
+                                + (time == null ? "." : " or --time."));
+                return ExitCode.UNKNOWN;
             }
-            interruption.exitCode(code);
-            return code;
+            Path file = result.write(directory.path());
+            spec.commandLine().getOut().print(ScenarioYaml.text(result.scenario()));
+            spec.commandLine().getOut().flush();
+            narration.labelled(
+                    "scenario",
+                    ReplayLine.on(named.system(), file, failure.run().files()));
+            if (result.latest() != null) {
+                narration.labelled(
+                        "summary",
+                        BugReport.write(result, kind, file, place.store().secrets()));
+            }
+            narration.labelled("next", ReplayLine.command("replay", directory.path(), out.path()) + " --times 3");
+            narration.result(Conclusion.EXPECTED, summary(result));
+            interruption.exitCode(ExitCode.AS_EXPECTED);
+            return ExitCode.AS_EXPECTED;
         }
     }
 
-    private ScenarioRun.Setup setup(Replay recorded, Place place, PrintWriter terminal) {
-        // A line for each phase of each run would bury the results.
-        boolean isTerminal = Terminal.standardError(terminal).rewritable();
+    private ScenarioRun.Setup setup(Replay recorded, Place place) {
         return new ScenarioRun.Setup(
                 recorded.seed(),
                 "shrink",
                 String.join(" ", spec.commandLine().getParseResult().originalArgs()),
                 new Clusters(place, recorded.seed(), Links.of(recorded), null),
-                new Progress.Display(isTerminal ? terminal : new PrintWriter(Writer.nullWriter()), isTerminal));
+                Console.silent());
     }
 
-    private int conclude(Reproduction result, RunDirectory directory, RunDirectory original, PrintWriter terminal)
-            throws IOException {
-        if (!result.isReproduced()) {
-            terminal.println("The failure was not reproduced in any of these runs. Try a larger --times"
-                    + (time == null ? "." : " or --time."));
-            return ExitCode.UNKNOWN;
-        }
-        terminal.println("scenario " + ReplayLine.on(named.system(), result.write(directory.path()), original));
-        terminal.println("rate     " + result.rate().text());
-        if (result.rate().failed() > 0) {
-            terminal.println("replay   " + new NextSteps(terminal, out.path()).command("replay", directory.path())
-                    + " --times 3");
-        }
-        if (result.failsWithoutFaults()) {
-            terminal.println("faults   not needed: it also failed without any fault");
-        }
-        if (!result.minimal()) {
-            terminal.println("stopped before all smaller candidates were tried; the result may not be minimal.");
-        }
-        terminal.flush();
-        spec.commandLine().getOut().print(ScenarioYaml.text(result.scenario()));
-        return ExitCode.AS_EXPECTED;
+    private static String summary(Reproduction result) {
+        String faults = result.failsWithoutFaults()
+                ? "no fault is needed"
+                : "shrunk to " + Plural.count(result.scenario().plan().steps().size(), "fault");
+        return faults + (result.minimal() ? "" : " so far") + ", "
+                + result.rate().text() + ".";
     }
 }

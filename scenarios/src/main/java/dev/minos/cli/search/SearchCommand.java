@@ -6,9 +6,8 @@ import dev.minos.cli.run.MaelstromCommand;
 import dev.minos.cli.run.Relaunch;
 import dev.minos.cli.support.HoldToOption;
 import dev.minos.cli.support.Interruption;
-import dev.minos.cli.support.MaskedOutput;
+import dev.minos.cli.support.Narration;
 import dev.minos.cli.support.OptionValues;
-import dev.minos.cli.support.Terminal;
 import dev.minos.cli.support.UnreadableInputException;
 import dev.minos.cli.support.UsageException;
 import dev.minos.drivers.maelstrom.NodeProgram;
@@ -36,7 +35,6 @@ import dev.minos.testbed.builtin.Catalogue;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,9 +71,7 @@ import picocli.CommandLine.Unmatched;
             "  minos search --system store.yaml --faults partition,kill",
             "  minos search --bin ./node.py -w lin-kv",
             "",
-            "Exit codes: 0 nothing new found; 1 a new finding; 2 too little was tested;",
-            "3 the testbed itself failed; 64 wrong usage; 65 unreadable input, or a system",
-            "file that does not match its store."
+            "Exit codes: 0 passed; 1 failed; 2 unknown; 3 the testbed failed; 64 wrong usage; 65 bad input."
         })
 public final class SearchCommand implements Callable<Integer> {
     private static final Pattern SHARD = Pattern.compile("([1-9]\\d{0,5})/([1-9]\\d{0,5})");
@@ -88,9 +84,8 @@ public final class SearchCommand implements Callable<Integer> {
 
     @Option(
             names = "--system",
-            paramLabel = "NAME|FILE.yaml|CLASS",
-            description = "System under test: a shipped system such as etcd, or a system file."
-                    + " Default: minos, or the store that a Compose project runs.")
+            paramLabel = "SYSTEM",
+            description = "System file, shipped system or class. Default: minos, or that of --compose.")
     private String system = Places.MINOS;
 
     @Mixin
@@ -105,24 +100,20 @@ public final class SearchCommand implements Callable<Integer> {
     @Option(
             names = "--bin",
             paramLabel = "PROGRAM",
-            description = "Search a Maelstrom node program. The options of 'minos maelstrom' that shape its clients and"
-                    + " its network apply too, and its arguments follow --.")
+            description = "A Maelstrom node program. It takes that command's options, and arguments after --.")
     private @Nullable Path bin;
 
     @Option(
             names = "--time",
             paramLabel = "10m",
-            description = "Duration of the search; the final checks and the replays of a late finding may exceed it."
-                    + " Default: 10m.")
+            description = "Duration, without the last final checks and replays. Default: 10m.")
     private String time = "10m";
 
     @Option(
             names = {"-w", "--workload"},
-            paramLabel = "NAME|FILE.yaml",
+            paramLabel = "NAME",
             split = ",",
-            description =
-                    "Use only these workloads, or the clients of these scenario files. Default: all that the system"
-                            + " supports; with --bin, lin-kv.")
+            description = "Only these workloads, or scenario files' clients. Default: all, or lin-kv with --bin.")
     private List<String> workloads = new ArrayList<>();
 
     @Mixin
@@ -134,22 +125,19 @@ public final class SearchCommand implements Callable<Integer> {
             description = "Number of nodes. Default: mostly 3, sometimes 5 or 1.")
     private @Nullable Integer nodes;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Random seed. Printed at the start of the search.")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed.")
     private @Nullable Long seed;
 
     @Option(
             names = "--shard",
             paramLabel = "I/N",
-            description =
-                    "Be job I of N, from 1, each with episodes of its own; 'minos report' merges their directories."
-                            + " Default: 1/1.")
+            description = "Be part I of N searches, which 'minos report' merges. Default: 1/1.")
     private String shard = "1/1";
 
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Clusters that run at once on this machine. Default: as many as its processors and its"
-                    + " memory have room for.")
+            description = "Clusters that run at once. Default: as many as the machine has room for.")
     private @Nullable Integer jobs;
 
     @Option(
@@ -170,8 +158,7 @@ public final class SearchCommand implements Callable<Integer> {
     @Option(
             names = "--replays",
             paramLabel = "N",
-            description =
-                    "Replays on fresh clusters that confirm a finding; with 0 it is not shrunk either. Default: 3.")
+            description = "Replays that confirm a finding; with 0 it is not shrunk either. Default: 3.")
     private int replays = 3;
 
     @Option(names = "--no-preflight", description = "Skip the check of the system file against the healthy cluster.")
@@ -180,13 +167,10 @@ public final class SearchCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "The search is kept in DIR/search-SYSTEM, and continues an earlier one there. Default: runs.")
+            description = "Directory that keeps the search, and continues an earlier one. Default: runs.")
     private Path out = Path.of("runs");
 
-    @Option(
-            names = "--json",
-            description =
-                    "Print one JSON document on standard output at the end; all other output goes to standard error.")
+    @Option(names = "--json", description = "Print the result as JSON, and all else on standard error.")
     private boolean json;
 
     @Unmatched
@@ -228,72 +212,67 @@ public final class SearchCommand implements Callable<Integer> {
                 leastJobs,
                 jobs == null && place.isolatesClusters() ? MAX_JOBS : leastJobs,
                 accepted);
-        try {
-            return search(
-                    settings,
-                    place,
-                    wish,
-                    new Entry.Start(name(), "minos " + command, drawn, shard, storeBuild, accepted));
-        } catch (SearchedSystem.UnfitException e) {
-            throw new UsageException(String.valueOf(e.getMessage()));
-        } catch (Journal.Damaged e) {
-            throw new UnreadableInputException(String.valueOf(e.getMessage()));
-        }
+        Entry.Start start = new Entry.Start(name(), "minos " + command, drawn, shard, storeBuild, accepted);
+        Narration narration = new Narration(spec.commandLine(), place.store().secrets(), json);
+        return narration.around(() -> {
+            try {
+                return search(settings, place, wish, start, new SearchTerminal(narration, duration));
+            } catch (SearchedSystem.UnfitException e) {
+                throw new UsageException(String.valueOf(e.getMessage()));
+            } catch (Journal.Damaged e) {
+                throw new UnreadableInputException(String.valueOf(e.getMessage()));
+            }
+        });
     }
 
-    private int search(Search.Settings settings, Place place, Scope.Wish wish, Entry.Start start)
+    private int search(
+            Search.Settings settings, Place place, Scope.Wish wish, Entry.Start start, SearchTerminal terminal)
             throws IOException, InterruptedException {
-        CommandLine line = spec.commandLine();
-        MaskedOutput.install(line, place.store().secrets(), json);
-        try (SearchTerminal terminal = new SearchTerminal(
-                json ? Terminal.standardError(line.getErr()) : Terminal.standardOutput(line.getOut()),
-                settings.time())) {
-            Clusters systems = new Clusters(place, start.seed(), Links.AS_NEEDED, noPreflight ? null : terminal::line);
-            SearchedSystem searched = SearchedPlace.of(
-                    place, systems, nodes, holdTo.demands(), UpgradeOptions.build(place, faults.upgradeTo()));
-            Scope scope = new Scope(searched, wish);
-            if (faults.asksForUpgrades()) {
-                scope.requireUpgrades();
-            }
-            // A mistake in a scenario of the user's must not pass as a scenario that this search cannot run.
-            for (Path scenario : settings.known().scenarios().values()) {
-                searched.read(scenario);
-            }
-            SearchDirectory directory =
-                    new SearchDirectory(out, start, place.store().secrets());
-            terminal.begin(start, scope, directory.earlier());
-            settings.known().warnings().forEach(warning -> terminal.line("warning  " + warning));
-            Search search = new Search(settings, searched, scope, directory, terminal);
-            try (Interruption interruption = Interruption.of(search::interrupt);
-                    Closeable masking = Masking.of(place.store().secrets(), directory.work(), terminal::line);
-                    directory) {
-                try {
-                    // Otherwise a search that is killed would leave the outcome of the one before it.
+        Clusters systems = new Clusters(place, start.seed(), Links.AS_NEEDED, noPreflight ? null : terminal::line);
+        SearchedSystem searched = SearchedPlace.of(
+                place, systems, nodes, holdTo.demands(), UpgradeOptions.build(place, faults.upgradeTo()));
+        Scope scope = new Scope(searched, wish);
+        if (faults.asksForUpgrades()) {
+            scope.requireUpgrades();
+        }
+        // A mistake in a scenario of the user's must not pass as a scenario that this search cannot run.
+        for (Path scenario : settings.known().scenarios().values()) {
+            searched.read(scenario);
+        }
+        SearchDirectory directory =
+                new SearchDirectory(out, start, place.store().secrets());
+        terminal.begin(start, scope, directory.earlier());
+        settings.known().warnings().forEach(warning -> terminal.line("warning: " + warning));
+        Search search = new Search(settings, searched, scope, directory, terminal);
+        try (Interruption interruption = Interruption.of(search::interrupt);
+                Closeable masking = Masking.of(place.store().secrets(), directory.work(), terminal::line);
+                directory) {
+            try {
+                // Otherwise a search that is killed would leave the outcome of the one before it.
+                directory.writePage();
+                search.run();
+                directory.end();
+            } catch (IOException | RuntimeException e) {
+                directory.fail(e);
+                if (directory.own().newFindings().isEmpty()) {
                     directory.writePage();
-                    search.run();
-                    directory.end();
-                } catch (IOException | RuntimeException e) {
-                    directory.fail(e);
-                    if (directory.own().newFindings().isEmpty()) {
-                        directory.writePage();
-                        throw e;
-                    }
+                    throw e;
                 }
-                SearchRecord own = directory.own();
-                Path page = directory.writePage();
-                SearchRecord all = directory.all();
-                terminal.conclude(own, all, page, known == null ? Path.of("known-findings.yaml") : known);
-                if (json) {
-                    print(own, all, start, page, line.getOut());
-                }
-                interruption.exitCode(own.conclusion().exitCode());
-                return own.conclusion().exitCode();
             }
+            SearchRecord own = directory.own();
+            Path page = directory.writePage();
+            SearchRecord all = directory.all();
+            terminal.conclude(own, all, page, known == null ? Path.of("known-findings.yaml") : known);
+            if (json) {
+                spec.commandLine().getOut().println(directory.masked().json(json(own, all, start, page)));
+            }
+            terminal.result(own);
+            interruption.exitCode(own.conclusion().exitCode());
+            return own.conclusion().exitCode();
         }
     }
 
-    private static void print(SearchRecord own, SearchRecord all, Entry.Start start, Path page, PrintWriter out)
-            throws IOException {
+    private static String json(SearchRecord own, SearchRecord all, Entry.Start start, Path page) throws IOException {
         Map<String, Object> document = new LinkedHashMap<>();
         document.put("outcome", own.conclusion().text());
         document.put("sentence", own.sentence());
@@ -311,8 +290,7 @@ public final class SearchCommand implements Callable<Integer> {
         document.put("unseen", all.unseen());
         document.put("undecided", own.undecided());
         all.sweep().ifPresent(sweep -> document.put("sweep", sweep.counts()));
-        out.println(new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(document));
-        out.flush();
+        return new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(document);
     }
 
     private long shardNumber() {

@@ -1,6 +1,5 @@
 package dev.minos.cli.support;
 
-import dev.minos.scenario.internal.record.MaskedFiles;
 import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -8,7 +7,7 @@ import java.io.Writer;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 
-/** Masks secrets in a command's output, including its final error. Each printed string is masked on its own. */
+/** Masks secrets in a command's errors, including its final one. Each printed string is masked on its own. */
 public final class MaskedOutput extends Writer {
     private final Writer out;
     private final UnaryOperator<String> mask;
@@ -16,13 +15,6 @@ public final class MaskedOutput extends Writer {
     private MaskedOutput(Writer out, UnaryOperator<String> mask) {
         this.out = out;
         this.mask = mask;
-    }
-
-    /** @param json whether standard output is a JSON document, which must be printed as one string */
-    public static void install(CommandLine command, Secrets secrets, boolean json) {
-        UnaryOperator<String> mask = json ? new MaskedFiles(secrets)::json : secrets::masked;
-        command.setOut(new PrintWriter(new MaskedOutput(command.getOut(), mask), true));
-        installForErrors(command, secrets);
     }
 
     public static void installForErrors(CommandLine command, Secrets secrets) {

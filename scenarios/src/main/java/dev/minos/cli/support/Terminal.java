@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import picocli.CommandLine;
 
 /**
  * Where a command speaks to people.
@@ -22,6 +23,11 @@ public record Terminal(PrintWriter out, boolean rewritable, boolean colours) {
 
     public static Terminal standardError(PrintWriter err) {
         return of(err, isTerminal(STANDARD_ERROR), System.getenv());
+    }
+
+    /** Returns where a command speaks to people: standard error if its standard output is data. */
+    public static Terminal forPeople(CommandLine command, boolean printsData) {
+        return printsData ? standardError(command.getErr()) : standardOutput(command.getOut());
     }
 
     static Terminal of(PrintWriter out, boolean terminal, Map<String, String> environment) {

@@ -11,13 +11,6 @@ final class SkippedScenariosTest {
     private static final Map<String, String> SKIPPED = Map.of("deaf-leader", "no 'cut all>leader'");
 
     @Test
-    void standInTheLastTable() {
-        String table = new Matrix(false).of(List.of(), SKIPPED);
-
-        assertTrue(table.contains("\ndeaf-leader  skipped: no 'cut all>leader'\n"), table);
-    }
-
-    @Test
     void areSkippedTestCases() {
         String xml = JUnitXml.of("suite", List.of(), SKIPPED);
 

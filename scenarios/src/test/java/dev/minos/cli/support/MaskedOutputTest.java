@@ -2,6 +2,7 @@ package dev.minos.cli.support;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.minos.scenario.internal.record.MaskedFiles;
 import dev.minos.system.internal.spi.Secrets;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,10 +20,13 @@ final class MaskedOutputTest {
         CommandLine command = new CommandLine(CommandSpec.create())
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err));
-        MaskedOutput.install(command, new Secrets(Stream.of("1000"), List.of()), true);
+        Secrets secrets = new Secrets(Stream.of("1000"), List.of());
+        MaskedOutput.installForErrors(command, secrets);
 
         command.getErr().printf("log %s", "bad login 1000");
-        command.getOut().print("{\"seed\":1000,\"report\":\"1000/a.html\",\"sentence\":\"bad login 1000\"}");
+        command.getOut()
+                .print(new MaskedFiles(secrets)
+                        .json("{\"seed\":1000,\"report\":\"1000/a.html\",\"sentence\":\"bad login 1000\"}"));
 
         assertEquals("log bad login ***", err.toString());
         assertEquals("{\"seed\":1000,\"report\":\"1000/a.html\",\"sentence\":\"bad login ***\"}", out.toString());

@@ -15,7 +15,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.describe.file.ScenarioYaml;
-import dev.minos.scenario.internal.execute.Progress;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.record.WriteModeResult;
@@ -26,8 +26,6 @@ import dev.minos.system.internal.spi.Logs;
 import dev.minos.testbed.builtin.Catalogue;
 import dev.minos.testbed.fit.Fitting;
 import dev.minos.testbed.minos.MinosFactory;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +60,7 @@ final class LogWorkloadTest {
     private Path directory = Path.of("");
 
     private RunResult run(FakeBroker broker, String within) throws Exception {
-        Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        Console silent = Console.silent();
         ScenarioRun.Setup setup = new ScenarioRun.Setup(1, null, "test", (scenario, run) -> broker, silent);
         Scenario scenario = ScenarioFile.parse("mine.yaml", SCENARIO.formatted(within));
         return new ScenarioRun(scenario, setup, new RunDirectory(directory)).run();

@@ -22,7 +22,7 @@ import dev.minos.scenario.internal.describe.Timing;
 import dev.minos.scenario.internal.describe.file.ScenarioBuilder;
 import dev.minos.scenario.internal.describe.workload.RegisterWorkload;
 import dev.minos.scenario.internal.describe.workload.WorkloadKinds;
-import dev.minos.scenario.internal.execute.Progress;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.execute.WarmCluster;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
@@ -36,8 +36,6 @@ import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.system.internal.spi.UnbreakableCluster;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -264,7 +262,7 @@ final class CompanionProperties {
     }
 
     private static ScenarioRun.Setup setup(Store store) {
-        Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        Console silent = Console.silent();
         return new ScenarioRun.Setup(1, null, "test", (scenario, home) -> store, silent);
     }
 

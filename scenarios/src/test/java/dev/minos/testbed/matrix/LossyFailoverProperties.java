@@ -16,7 +16,7 @@ import dev.minos.scenario.internal.describe.Timing;
 import dev.minos.scenario.internal.describe.file.ScenarioBuilder;
 import dev.minos.scenario.internal.describe.workload.RegisterWorkload;
 import dev.minos.scenario.internal.describe.workload.WorkloadKinds;
-import dev.minos.scenario.internal.execute.Progress;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.judge.failure.FailureKind;
 import dev.minos.scenario.internal.judge.rule.BeyondPromise;
@@ -26,8 +26,6 @@ import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.Guarantee;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.Promises;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -164,7 +162,7 @@ final class LossyFailoverProperties {
     }
 
     private static Ended run(Scenario scenario, SystemUnderTest store, long seed) throws Exception {
-        Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        Console silent = Console.silent();
         ScenarioRun.Setup setup = new ScenarioRun.Setup(seed, null, "test", (same, home) -> store, silent);
         Path directory = Files.createTempDirectory("lossy");
         try {

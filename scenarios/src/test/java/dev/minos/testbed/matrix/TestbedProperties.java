@@ -9,7 +9,7 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.internal.execute.Progress;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.record.Note.Effect;
@@ -18,8 +18,6 @@ import dev.minos.system.Guarantee;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.testing.TakesLong;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -189,7 +187,7 @@ final class TestbedProperties {
     }
 
     static RunResult run(Scenario scenario, SystemUnderTest store, long seed, Path directory) throws Exception {
-        Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        Console silent = Console.silent();
         ScenarioRun.Setup setup = new ScenarioRun.Setup(seed, null, "test", (same, home) -> store, silent);
         return new ScenarioRun(scenario, setup, new RunDirectory(directory)).run();
     }

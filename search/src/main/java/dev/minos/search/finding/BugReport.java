@@ -2,8 +2,10 @@ package dev.minos.search.finding;
 
 import dev.minos.report.internal.html.Formats;
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.internal.describe.Plural;
 import dev.minos.scenario.internal.judge.failure.FailureKind;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
+import dev.minos.scenario.internal.judge.stored.RunInfo;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.scenario.internal.shrink.Reproduction;
@@ -13,12 +15,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,14 +30,15 @@ import java.util.stream.Stream;
  * an indented block, where Markdown has no markup.
  */
 public record BugReport(LocatedFinding located, String system, String minos, String started, String build) {
-    /** Where the files of a finding are, unless its summary has been written elsewhere too. */
-    static final String BESIDE = "the directory of this file";
 
     /** The word before a version says whose it is. Those of protocols and formats seldom have three parts. */
     private static final Pattern VERSION =
             Pattern.compile("(?i)(?:[\\w-]+[ .])?(?:version\\W{1,4}v?|\\bv)\\d+\\.\\d+\\.\\d+(?:[.+-]?\\w)*");
 
     private static final Pattern OF_RUNTIME = Pattern.compile("(?i)(java|jvm|go|os|python)\\W.*");
+    /** The key {@code command} of a system file, up to the next key. */
+    private static final Pattern COMMAND = Pattern.compile("(?ms)^command:.*?(?=^\\w|\\z)");
+
     /** A store names its version when it starts. */
     private static final int LINES_OF_A_START = 200;
 
@@ -44,14 +47,11 @@ public record BugReport(LocatedFinding located, String system, String minos, Str
     }
 
     /**
-     * Writes the summary of what {@code minos shrink} has found beside its scenario, and in place of that of the finding which was shrunk.
+     * Writes the summary of what {@code minos shrink} has found, and returns it.
      *
      * @param scenario the file of the result, whose failed replays are in the same directory
-     * @param shrunk the scenario that was shrunk
-     * @return the new summary
      */
-    public static Path write(Reproduction result, FailureKind kind, Path scenario, Path shrunk, Secrets secrets)
-            throws IOException {
+    public static Path write(Reproduction result, FailureKind kind, Path scenario, Secrets secrets) throws IOException {
         RunResult latest = Objects.requireNonNull(result.latest());
         RecordedRun run = new RecordedRun(latest.directory());
         String name = latest.directory().getFileName().toString();
@@ -79,13 +79,7 @@ public record BugReport(LocatedFinding located, String system, String minos, Str
                 run.info().version(),
                 run.info().started(),
                 "");
-        if (Files.exists(fileOf(shrunk))) {
-            Files.writeString(
-                    fileOf(shrunk),
-                    report.markdown("the directory "
-                            + escaped(scenario.resolveSibling("").toString())));
-        }
-        return Files.writeString(fileOf(scenario), report.markdown(BESIDE));
+        return Files.writeString(fileOf(scenario), report.markdown());
     }
 
     /** Returns the name of the summary that belongs to a scenario's file: {@code summary-2.md} for {@code finding-2.yaml}. */
@@ -97,63 +91,99 @@ public record BugReport(LocatedFinding located, String system, String minos, Str
         return scenario.resolveSibling(nameOf(String.valueOf(scenario.getFileName())));
     }
 
-    /** @param where the directory of the finding's scenario, in words */
-    String markdown(String where) throws IOException {
+    String markdown() throws IOException {
         Entry.Finding finding = located.finding();
-        Entry.Reproduction reproduction = finding.reproduction();
-        Optional<YamlMap> described = systemFile();
-        String store = described.map(file -> file.textOrNull("name")).orElse(system);
-        List<String> setup = new ArrayList<>();
-        version().ifPresent(text -> setup.add("version  " + text));
-        described
-                .filter(file -> file.has("command"))
-                .map(file -> CommandText.withoutSecrets(file.texts("command")))
-                .ifPresent(command -> setup.add("command  " + command));
-        setup.addAll(FindingText.conditions(finding));
-        List<String> scenario = new ArrayList<>(reproduction.shown());
-        scenario.replaceAll(step -> "fault    " + step);
-        if (!reproduction.nearest().isEmpty() && !reproduction.withoutFaults()) {
-            scenario.add(0, "faults   " + reproduction.remark());
-        }
-        // The directory is elsewhere after a download. A command has it as the start of a word, which may be quoted.
-        String directory =
-                ReplayLine.word(located.scenario().resolveSibling("")).replaceAll("^'|'$", "");
-        scenario.add("run      " + located.command().replace(directory, "EPISODE"));
-        Path evidence =
-                Path.of("EPISODE").resolve(located.scenario().resolveSibling("").relativize(located.evidence()));
+        Entry.Account account = finding.details().account();
+        Path home = located.scenario().resolveSibling("");
+        String file = String.valueOf(located.scenario().getFileName());
+        String description = systemFile();
+        String store = description
+                .lines()
+                .filter(line -> line.startsWith("name: "))
+                .map(line -> line.substring("name: ".length()))
+                .findFirst()
+                .orElse(system);
         return """
                 # %s
 
-                Minos %s, a testbed that injects faults into a cluster and checks what its clients see, found this on %s.
+                Expected: %s
 
-                ## Setup
-
-                %s
-                ## Evidence
+                Actual: %s
 
                 %s
-                ## Scenario
+                ## How to reproduce
 
-                %s
-                EPISODE stands for %s. The evidence comes from the run in %s, which has the history of the clients and the logs of the nodes.
-                """.formatted(
-                        escaped(store + ": " + FindingText.title(finding)),
+                Minos %s, which injects faults into a cluster and checks what its clients see, found this on %s%s.
+                Run this in the directory of this file:
+
+                    minos replay %s --times 3
+
+                %s The requests and the nodes' logs behind this report are in %s.
+
+                %s%s""".formatted(
+                        escaped(store + ": " + FindingText.withConditions(finding.headline(), finding)),
+                        escaped(account == null ? "" : account.expected()),
+                        escaped(finding.happened()),
+                        block(finding.details().story())
+                                + (finding.details().trace().isEmpty()
+                                        ? ""
+                                        : "\n" + block(finding.details().trace())),
                         escaped(minos),
                         escaped(started.replaceFirst("T.*", "")),
-                        block(setup),
-                        block(FindingText.evidence(finding).stream()
-                                .map(line -> line.replace(directory, "EPISODE"))
-                                .toList()),
-                        block(scenario),
-                        where,
-                        escaped(evidence.toString()));
+                        version().map(text -> " in " + escaped(text)).orElse(""),
+                        file.startsWith("finding-") ? file : ".",
+                        rate(),
+                        escaped(home.relativize(located.evidence().resolve("report.html"))
+                                .toString()),
+                        scenario(file),
+                        description.isEmpty()
+                                ? ""
+                                : "\n## How the store was started and called (system.yaml)\n\n"
+                                        + block(description.lines().toList()));
     }
 
-    private Optional<YamlMap> systemFile() throws IOException {
+    private String rate() {
+        Entry.Reproduction reproduction = located.finding().reproduction();
+        return reproduction.replays() == 0
+                ? "It has not been repeated yet."
+                : "It failed again in " + reproduction.failed() + " of "
+                        + Plural.count(reproduction.replays(), "attempt") + ".";
+    }
+
+    private String scenario(String file) throws IOException {
+        Entry.Reproduction reproduction = located.finding().reproduction();
+        List<String> faults = reproduction.withoutFaults() ? List.of() : reproduction.shown();
+        String steps = faults.stream().map(step -> "1. " + escaped(step) + "\n").collect(Collectors.joining());
+        String settings = located.finding().details().settings().isEmpty()
+                ? ""
+                : "\nSettings " + escaped(FindingText.settings(located.finding())) + ".\n";
+        String part = reproduction.nearest().isEmpty()
+                ? ""
+                : "Of " + reproduction.plan().size() + " faults, these were nearest to the failure:\n\n";
+        return "## The faults and the clients (" + file + ")\n\n"
+                + (steps.isEmpty() ? "It fails without any fault.\n" : part + steps) + settings
+                + "\nThe whole test is:\n\n"
+                + block(Files.exists(located.scenario()) ? Files.readAllLines(located.scenario()) : List.of());
+    }
+
+    /**
+     * Returns the run's copy of the system file, with the paths that it had, or an empty text. The copy masks the known
+     * secrets. A summary is meant to be published, so its command also masks whatever could be one.
+     */
+    private String systemFile() throws IOException {
         Path file = new RunDirectory(located.run()).system();
-        return Files.exists(file)
-                ? Optional.of(YamlMap.parse(file.toString(), YamlMap.textOf(file)))
-                : Optional.empty();
+        if (!Files.exists(file)) {
+            return "";
+        }
+        String text = YamlMap.textOf(file);
+        YamlMap yaml = YamlMap.parse(file.toString(), text);
+        if (yaml.has("command")) {
+            text = COMMAND.matcher(text)
+                    .replaceFirst(Matcher.quoteReplacement(
+                            "command: " + CommandText.withoutSecrets(yaml.texts("command")) + "\n"));
+        }
+        String here = RunInfo.read(located.run()).directory();
+        return text.replace("{here}", here.isEmpty() ? "." : here);
     }
 
     /** Returns the build that the user has named, or else the first line of a log that names a version. */
@@ -171,19 +201,18 @@ public record BugReport(LocatedFinding located, String system, String minos, Str
                 return lines.limit(LINES_OF_A_START)
                         .flatMap(line -> VERSION.matcher(line).results().map(MatchResult::group))
                         .filter(OF_RUNTIME.asMatchPredicate().negate())
-                        .findFirst()
-                        .map(text -> "its log says '" + text + "'");
+                        .findFirst();
             }
         }
     }
 
     private static String escaped(String text) {
-        return Formats.visible(text, 300).replaceAll("[\\\\`*_<>\\[\\]#&~|!@]", "\\\\$0");
+        return Formats.visible(text, 2000).replaceAll("[\\\\`*_<>\\[\\]#&~|!@]", "\\\\$0");
     }
 
     private static String block(List<String> lines) {
         return lines.stream()
-                .map(line -> ("    " + Formats.visible(line, 2000)).stripTrailing() + "\n")
+                .map(line -> ("    " + Formats.visible(line.replace("\t", "    "), 2000)).stripTrailing() + "\n")
                 .collect(Collectors.joining());
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.explain.FaultWords;
 import dev.minos.scenario.internal.judge.failure.CrashKey;
 import dev.minos.scenario.internal.record.MinosVersion;
 import dev.minos.scenario.internal.shrink.Rate;
@@ -194,6 +195,7 @@ public record Entry(
      * @param story the recorded facts that lead to the failure, a line each
      * @param replay the run that the evidence comes from, relative to the search's directory; empty if that is the episode
      * @param conditions those of the search that no replay has shown to be needless, such as a short election timeout
+     * @param account null in the journals of earlier releases
      */
     public record Details(
             List<String> releasedKeys,
@@ -203,18 +205,22 @@ public record Entry(
             @JsonSetter(nulls = Nulls.AS_EMPTY) String title,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> story,
             @JsonSetter(nulls = Nulls.AS_EMPTY) String replay,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> conditions) {
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> conditions,
+            @Nullable Account account) {
         public Details(List<String> releasedKeys, List<String> struck, List<String> settings, List<String> conditions) {
-            this(releasedKeys, struck, settings, List.of(), "", List.of(), "", conditions);
+            this(releasedKeys, struck, settings, List.of(), "", List.of(), "", conditions, null);
         }
 
         Details without(String condition) {
             List<String> rest = conditions.stream()
                     .filter(other -> !other.equals(condition))
                     .toList();
-            return new Details(releasedKeys, struck, settings, trace, title, story, replay, rest);
+            return new Details(releasedKeys, struck, settings, trace, title, story, replay, rest, account);
         }
     }
+
+    /** What a store should have done, and what it did, in a sentence or two each. */
+    public record Account(String expected, String happened) {}
 
     /** @param reason why the workload did not pass; empty if it did */
     public record Outcome(String workload, String conclusion, String reason) {}
@@ -230,7 +236,7 @@ public record Entry(
      * A failed episode that was kept. A later entry with its key and run replaces it.
      *
      * @param sentence the verdict of the episode that was kept
-     * @param counterexample its anomalies, as the terminal shows them
+     * @param counterexample its anomalies, as text
      * @param run its directory, relative to the search's
      * @param afterMillis from the start of the search to the end of that episode
      * @param cause its story in one text; in the journals of earlier releases, the faults around its counterexample
@@ -266,6 +272,17 @@ public record Entry(
         @JsonProperty
         public String id() {
             return known.isEmpty() ? "finding-%08x".formatted((key + identifyingFaults() + call()).hashCode()) : known;
+        }
+
+        /** Returns what happened and under which fault, without the conditions of the search. */
+        String headline() {
+            String title = details.title().isEmpty() ? description : details.title();
+            return call().isEmpty() ? title : title + ", at the call '" + call() + "'";
+        }
+
+        /** Returns this failure in a sentence or two. Earlier releases stored only the verdict of its run. */
+        String happened() {
+            return details.account() == null ? sentence : details.account().happened();
         }
 
         List<String> identifyingFaults() {
@@ -322,7 +339,8 @@ public record Entry(
                             evidence.title(),
                             evidence.story(),
                             replay,
-                            details.conditions()));
+                            details.conditions(),
+                            evidence.account()));
         }
 
         Finding knownAs(String name) {
@@ -390,7 +408,7 @@ public record Entry(
         public List<String> shown() {
             return nearest.isEmpty()
                     ? plan.stream().map(FaultText::step).toList()
-                    : nearest.stream().map(FaultText::words).toList();
+                    : nearest.stream().map(FaultWords::of).toList();
         }
 
         /**

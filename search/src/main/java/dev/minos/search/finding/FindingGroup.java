@@ -1,5 +1,6 @@
 package dev.minos.search.finding;
 
+import dev.minos.scenario.internal.judge.failure.CrashKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,7 +42,37 @@ public record FindingGroup(List<LocatedFinding> episodes, boolean isOutdated) {
         boolean isAlike = own.identity().covers(other.failure());
         // An earlier finding may have been accepted since, or have recurred with more faults or a finer key.
         boolean recurs = isOld && !isOutdated && other.identity().covers(own.failure());
-        return (isSameEntry && isKnown()) || ((isSameEntry || isOld) && isAlike) || recurs;
+        return (isSameEntry && isKnown())
+                || ((isSameEntry || isOld) && isAlike)
+                || recurs
+                || (isSameEntry && isOld == isOutdated && looksLike(other));
+    }
+
+    /** Returns whether nothing that a user sees tells a failure from this finding. Two crashes differ by their stack frames. */
+    private boolean looksLike(Entry.Finding other) {
+        Entry.Finding own = finding();
+        boolean areOtherCrashes =
+                CrashKey.of(own.key()).isPresent() && !own.key().equals(other.key());
+        return own.details().account() != null && own.headline().equals(other.headline()) && !areOtherCrashes;
+    }
+
+    /** Returns whether a failure has the identity of one of the episodes. */
+    boolean covers(Identity.Failure failure) {
+        return episodes.stream().anyMatch(one -> one.finding().identity().covers(failure));
+    }
+
+    /** Returns the episodes whose entries together accept this finding. */
+    List<LocatedFinding> distinct() {
+        List<LocatedFinding> distinct = new ArrayList<>();
+        for (LocatedFinding one : episodes) {
+            if (distinct.stream()
+                    .noneMatch(other ->
+                            other.finding().identity().covers(one.finding().failure())
+                                    || other.finding().id().equals(one.finding().id()))) {
+                distinct.add(one);
+            }
+        }
+        return distinct;
     }
 
     public Entry.Finding finding() {

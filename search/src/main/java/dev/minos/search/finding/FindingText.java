@@ -2,8 +2,6 @@ package dev.minos.search.finding;
 
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.explain.JUnitXml;
-import dev.minos.scenario.internal.explain.ViolationText;
-import dev.minos.scenario.internal.judge.failure.CrashKey;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,42 +19,30 @@ public final class FindingText {
 
     private FindingText() {}
 
+    /** Returns the title of a finding as it is announced, before its replays. */
     public static String title(Entry.Finding finding) {
-        String title = finding.details().title().isEmpty()
-                ? finding.description()
-                : finding.details().title();
+        return finding.headline();
+    }
+
+    /** Returns the title of a group, which no other of the search has. */
+    public static String title(FindingGroup group, SearchRecord search) {
+        Entry.Finding finding = group.finding();
+        boolean isShared = search.groups().stream()
+                        .filter(other ->
+                                other.isNew() && other.finding().headline().equals(finding.headline()))
+                        .count()
+                > 1;
+        return withConditions(
+                isShared ? finding.description() + " (" + finding.id() + ")" : finding.headline(), finding);
+    }
+
+    static String withConditions(String title, Entry.Finding finding) {
         return Stream.concat(Stream.of(title), finding.details().conditions().stream())
                 .collect(Collectors.joining(", "));
     }
 
-    /** Returns what happened. The verdict on a crash would repeat its log for each node. */
-    public static List<String> evidence(Entry.Finding finding) {
-        List<String> trace = finding.details().trace();
-        List<String> lines = new ArrayList<>(trace.isEmpty() ? List.of(finding.sentence()) : List.of());
-        finding.counterexample().stream()
-                .filter(text -> !text.isBlank()
-                        && ViolationText.quoted(text, finding.sentence()).isEmpty())
-                .forEach(text -> lines.add(text.replaceFirst("^  ", "")));
-        trace.forEach(line -> lines.add("log      " + line.replace("\t", "    ")));
-        finding.details().story().forEach(line -> lines.add("story    " + line));
-        return lines;
-    }
-
-    /** Returns what it takes to see the finding again. */
-    public static List<String> conditions(Entry.Finding finding) {
-        Entry.Reproduction reproduction = finding.reproduction();
-        List<String> lines = new ArrayList<>(List.of("needs    " + needs(finding)));
-        if (!reproduction.remark().isEmpty()
-                && (reproduction.withoutFaults() || reproduction.plan().isEmpty())) {
-            lines.add("faults   " + reproduction.remark());
-        }
-        if (!finding.details().settings().isEmpty()) {
-            lines.add("settings " + settings(finding));
-        }
-        if (reproduction.replays() > 0) {
-            lines.add("rate     " + reproduction.text());
-        }
-        return lines;
+    public static String happened(Entry.Finding finding) {
+        return finding.happened();
     }
 
     /** Returns the command that measures how often a finding fails, and then leads on to its fix. */
@@ -68,8 +54,16 @@ public final class FindingText {
     }
 
     /** Returns a new finding in one line. */
-    public static String headline(Entry.Finding finding) {
-        return "New: " + finding.description() + " (" + finding.id() + "); needs " + needs(finding) + ".";
+    public static String headline(FindingGroup group, SearchRecord search) {
+        return "New: " + title(group, search) + " (" + group.finding().id() + ").";
+    }
+
+    /** Returns the command that adds the entries of these findings to a file of known findings. */
+    public static String accept(List<FindingGroup> groups, Path knownFile) {
+        return groups.stream()
+                .map(group -> ReplayLine.word(group.episodes().get(0).run().resolve(SNIPPET)))
+                .distinct()
+                .collect(Collectors.joining(" ", "cat ", " >> " + ReplayLine.word(knownFile)));
     }
 
     static String settings(Entry.Finding finding) {
@@ -89,45 +83,6 @@ public final class FindingText {
     }
 
     /**
-     * Returns the lines on reporting and accepting a finding.
-     *
-     * @param all the new findings, in the order of their numbers
-     */
-    public static List<String> nextSteps(FindingGroup group, List<FindingGroup> all, Path knownFile) {
-        List<String> lines = new ArrayList<>();
-        lines.add("  summary  " + group.episodes().get(0).summary());
-        String file = ReplayLine.word(knownFile);
-        List<FindingGroup> together = all.stream()
-                .filter(other -> episodeOf(other).equals(episodeOf(group)))
-                .toList();
-        if (together.get(0).equals(group)) {
-            String snippets = together.stream()
-                    .map(other -> ReplayLine.word(other.episodes().get(0).run().resolve(SNIPPET)))
-                    .distinct()
-                    .collect(Collectors.joining(" "));
-            String reasons = together.size() == 1
-                    ? "its reason"
-                    : "the reasons of this episode's " + together.size() + " findings";
-            lines.add("  accept   cat " + snippets + " >> " + file);
-            lines.add("           then fill in " + reasons + ", and search with --known " + file);
-        } else {
-            lines.add("  entry    added by the command of finding " + (all.indexOf(together.get(0)) + 1));
-        }
-        if (Identity.is(CrashKey.CODE_ONLY, group.finding().key())) {
-            lines.add("           an exit code alone matches nothing, so also set 'log' or 'any-cause: true'");
-        }
-        return lines;
-    }
-
-    /**
-     * Returns the name of a finding's episode. The runs of an episode's other workloads have its name, followed by a
-     * number.
-     */
-    private static String episodeOf(FindingGroup group) {
-        return group.finding().run().replaceFirst("^(episode-\\d+-\\w+)-\\d+$", "$1");
-    }
-
-    /**
      * Writes the summary and the entries of each kept run. A run that speaks for new findings has only those, so that
      * the printed commands add no entry twice.
      */
@@ -144,9 +99,13 @@ public final class FindingText {
             StringBuilder entries = new StringBuilder();
 
             for (LocatedFinding one : own.isEmpty() ? run.getValue() : own) {
-                entries.append(KnownFindings.snippet(one));
+                for (LocatedFinding alike : own.isEmpty()
+                        ? List.of(one)
+                        : search.groupOf(one.finding()).distinct()) {
+                    entries.append(KnownFindings.snippet(alike));
+                }
                 Files.writeString(
-                        one.summary(), BugReport.of(one, search.starts().get(0)).markdown(BugReport.BESIDE));
+                        one.summary(), BugReport.of(one, search.starts().get(0)).markdown());
             }
             Files.writeString(run.getKey().resolve(SNIPPET), entries);
         }
@@ -160,10 +119,13 @@ public final class FindingText {
                 search.groups().stream().filter(FindingGroup::isNew).toList()) {
             Entry.Finding one = group.finding();
             String name = one.id() + ": " + one.description();
-            List<String> lines = new ArrayList<>(evidence(one));
-            lines.addAll(conditions(one));
-            lines.add("run      " + group.episodes().get(0).command());
-            checks.add(new JUnitXml.Check(name, Conclusion.VIOLATED, one.description(), lines));
+            List<String> lines = new ArrayList<>(List.of(one.happened()));
+            Stream.of(one.details().story(), one.counterexample(), one.details().trace())
+                    .forEach(lines::addAll);
+            lines.add(
+                    "It needs " + needs(one) + ", and was " + one.reproduction().text() + ".");
+            lines.add(group.episodes().get(0).command());
+            checks.add(new JUnitXml.Check(name, Conclusion.VIOLATED, title(group, search), lines));
         }
         for (String name : search.known().keySet()) {
             checks.add(new JUnitXml.Check(name, null, "Known: " + search.reason(name), List.of()));

@@ -168,7 +168,9 @@ public final class Findings {
         if (group == null && entry != null) {
             told.accept("known    " + name + ": " + finding.description());
         }
-        return new Found(finding, kind, triage.isNew(kind) || isDoubtful, covered);
+        // A failure that only looks like an earlier finding needs no replays of its own.
+        boolean speaks = directory.own().groupOf(finding).finding().equals(finding);
+        return new Found(finding, kind, (triage.isNew(kind) && speaks) || isDoubtful, covered);
     }
 
     /**

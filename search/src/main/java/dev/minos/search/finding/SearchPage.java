@@ -5,7 +5,6 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.internal.explain.ViolationText;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.search.replication.Situation;
 import dev.minos.search.sweep.SweepRecord;
@@ -19,7 +18,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,9 +43,9 @@ public record SearchPage(SearchRecord search, Path home) {
         for (FindingGroup group : groups) {
             int number = findings.size() + 1;
             findings.add(finding(number, group));
-            String name = Formats.visible(
-                    group.finding().description() + "; needs " + FindingText.needs(group.finding()), 400);
-            Markup link = Markup.of("<p><a href=\"#finding-{}\">Finding {}</a>: {}</p>", number, number, name);
+            String name = Formats.visible(FindingText.title(group, search), 400);
+            Markup link = Markup.of(
+                    "<p><a href=\"#finding-{}\">Finding {}</a>: {}</p>", number, search.numberOf(group), name);
             names.add(Markup.when(group.isNew() && groups.size() > 1, link));
         }
         List<String> reasons = search.reasons().stream()
@@ -67,7 +65,7 @@ public record SearchPage(SearchRecord search, Path home) {
                 systems,
                 outcome.text(),
                 Formats.mark(outcome),
-                search.standing().word(outcome),
+                Formats.outcome(search.standing(), outcome),
                 Formats.visible(search.sentence(), 400),
                 names,
                 search.remarks().stream()
@@ -101,17 +99,18 @@ public record SearchPage(SearchRecord search, Path home) {
         Entry.Reproduction reproduction = finding.reproduction();
         return Markup.of(
                 """
-                <section class="run" id="finding-{}"><h2>{} {}: {}</h2>
+                <section class="run" id="finding-{}"><h2>{}: {}</h2>
                 <p>{}</p>{}
                 <p>Seen in {}, first after {}. It needs {}.</p>{}
                 <h3>Scenario: {}</h3>
                 {}{}</section>
                 """,
                 number,
-                group.isOutdated() ? "Earlier finding" : group.isKnown() ? "Known finding" : "Finding",
-                number,
-                Formats.visible(FindingText.title(finding), 200),
-                Formats.visible(introduction(finding), LONGEST_SENTENCE),
+                group.isOutdated()
+                        ? "Earlier finding"
+                        : group.isKnown() ? "Known finding" : "Finding " + search.numberOf(group),
+                Formats.visible(FindingText.title(group, search), 300),
+                Formats.visible(finding.happened(), LONGEST_SENTENCE),
                 withTrace(finding.details().trace(), evidence(located)),
                 Formats.count(Math.max(1, search.occurrences(group)), "episode"),
                 Formats.duration(group.firstMillis() * 1_000_000),
@@ -155,7 +154,7 @@ public record SearchPage(SearchRecord search, Path home) {
                 <p>These commands measure how often the episode fails, and shrink it:</p>{}{}
                 <p>It has a <a href="{}">summary for a bug tracker</a> and an <a href="{}">entry for the file of known findings</a>.</p>{}
                 """,
-                command(ReplayLine.command("replay", first.run()) + " --times 3"),
+                command(FindingText.replay(group)),
                 command(ReplayLine.command("shrink", first.run())),
                 link(first.directory(), summary),
                 link(first.directory(), run + "/" + FindingText.SNIPPET),
@@ -172,16 +171,6 @@ public record SearchPage(SearchRecord search, Path home) {
     private static Markup command(String line) {
         String style = "white-space: pre-wrap; overflow-wrap: anywhere; -webkit-user-select: all; user-select: all";
         return Markup.of("<pre class=\"picture\" style=\"{}\">{}</pre>", style, Formats.visible(line, 4000));
-    }
-
-    /** Returns the finding's sentence without the anomaly, which the evidence below it describes. */
-    private static String introduction(Entry.Finding finding) {
-        return finding.counterexample().stream()
-                .map(line -> ViolationText.quoted(line, finding.sentence()))
-                .filter(quote -> !quote.isEmpty())
-                .reduce(
-                        finding.sentence(),
-                        (rest, quote) -> rest.replaceFirst(": ([Tt]he )?" + Pattern.quote(quote), ""));
     }
 
     /**

@@ -44,6 +44,7 @@ public final class SearchRecord {
     private final Map<String, Long> events = new TreeMap<>();
     private final Map<String, Long> choices = new HashMap<>();
     private final Reasons reasons = new Reasons();
+    private final FindingNumbers numbers = new FindingNumbers();
     private final List<Entry.Undecided> undecided = new ArrayList<>();
     private final StruckSteps steps = new StruckSteps();
     private final KnownTotals known = new KnownTotals();
@@ -134,6 +135,9 @@ public final class SearchRecord {
         }
         if (entry.finding() != null) {
             findings.put(entry.finding().key() + entry.finding().run(), new LocatedFinding(entry.finding(), directory));
+            if (starts.size() <= 1) {
+                numbers.update(groups());
+            }
         }
     }
 
@@ -371,6 +375,30 @@ public final class SearchRecord {
                 List.copyOf(findings.values()),
                 one -> latest().noneMatch(own -> own.findings.containsKey(
                         one.finding().key() + one.finding().run())));
+    }
+
+    /** Returns the number of a new finding, which is the one that its search announced unless shards were merged. */
+    public int numberOf(FindingGroup group) {
+        List<SearchRecord> own = latest().toList();
+        int announced = own.size() == 1 ? own.get(0).numbers.of(group) : 0;
+        return announced > 0 ? announced : groups().indexOf(group) + 1;
+    }
+
+    /** Returns the other numbers under which this invocation has announced a finding. */
+    public List<Integer> formerNumbersOf(FindingGroup group) {
+        List<Integer> current = groups().stream().map(numbers::of).toList();
+        return numbers.announced(group).stream()
+                .filter(number -> !current.contains(number))
+                .toList();
+    }
+
+    /** Returns the group of a kept episode. */
+    public FindingGroup groupOf(Entry.Finding finding) {
+        return groups().stream()
+                .filter(group ->
+                        group.episodes().stream().anyMatch(one -> one.finding().equals(finding)))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Returns the episode that speaks for each of the {@link #groups}. */

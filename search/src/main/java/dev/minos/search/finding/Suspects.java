@@ -74,7 +74,7 @@ public final class Suspects {
                 .map(Note::sentence);
         for (String warning : Stream.concat(ofModes, ofNodes).toList()) {
             if (warned.size() < MAX_WARNINGS && warned.add(warning.replaceAll("-?\\d+", ""))) {
-                told.accept("warning  episode " + number + ": " + AnomalyText.plain(warning));
+                told.accept("warning: episode " + number + ": " + AnomalyText.plain(warning));
             }
         }
     }

@@ -43,7 +43,7 @@ public record Triage(List<FindingGroup> groups, KnownFindings known, List<String
             return candidates.stream().findFirst();
         }
         return candidates.stream()
-                .filter(group -> group.finding().identity().covers(failure(kind)))
+                .filter(group -> group.covers(failure(kind)))
                 .findFirst()
                 .or(() -> beyondLimits(kind, candidates));
     }

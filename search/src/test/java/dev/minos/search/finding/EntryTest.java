@@ -2,6 +2,7 @@ package dev.minos.search.finding;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.minos.scenario.internal.explain.FaultWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ final class EntryTest {
     @Test
     void diskFaultsAreShownInWords() {
         assertEquals("cut the power of all nodes", FaultText.step("0s +1ms unsync-drop all"));
-        assertEquals("at 1.0 s: fail one disk operation of that node", FaultText.words("at 1.0 s: disk-error it once"));
+        assertEquals("at 1.0 s: fail one disk operation of that node", FaultWords.of("at 1.0 s: disk-error it once"));
     }
 
     @ParameterizedTest
@@ -56,7 +57,7 @@ final class EntryTest {
             """)
     void operationsFilesAndAliasesAreShownInWords(String fault, String words) {
         assertEquals(words + " for 1.0 s", FaultText.step("0s +1s " + fault));
-        assertEquals("at 1.0 s: " + words, FaultText.words("at 1.0 s: " + fault));
+        assertEquals("at 1.0 s: " + words, FaultWords.of("at 1.0 s: " + fault));
     }
 
     @Test

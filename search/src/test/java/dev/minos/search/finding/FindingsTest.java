@@ -13,7 +13,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.describe.file.ScenarioYaml;
-import dev.minos.scenario.internal.execute.Progress;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.execute.reuse.Systems;
 import dev.minos.scenario.internal.judge.failure.FailureKind;
@@ -30,8 +30,6 @@ import dev.minos.system.internal.spi.Secrets;
 import dev.minos.testing.harness.RunResultBuilder;
 import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,6 +52,7 @@ final class FindingsTest {
 
     private int episodes;
     private boolean isTuned;
+    private boolean hasFaultLog = true;
     private String step = "0s +1s kill n1";
     private List<String> retried = List.of();
 
@@ -129,11 +128,8 @@ final class FindingsTest {
                     List.of("first/order/other", "second/order/other"),
                     groups.stream().map(group -> group.finding().key()).toList());
             assertEquals(
-                    List.of("  accept   cat " + directory.kept(1) + "/known.yaml " + kept + "/known.yaml >> k"),
-                    groups.stream()
-                            .flatMap(group -> FindingText.nextSteps(group, groups, Path.of("k")).stream())
-                            .filter(line -> line.startsWith("  accept"))
-                            .toList());
+                    "cat " + directory.kept(1) + "/known.yaml " + kept + "/known.yaml >> k",
+                    FindingText.accept(groups, Path.of("k")));
             assertTrue(Files.exists(kept.resolve("verdict.json")));
         }
     }
@@ -170,6 +166,26 @@ final class FindingsTest {
                 search.groups().stream()
                         .mapToInt(group -> group.episodes().size())
                         .sum());
+    }
+
+    @Test
+    void failuresThatNoTitleTellsApartAreOneFindingWithAnEntryForEach(@TempDir Path out) throws Exception {
+        hasFaultLog = false;
+        SearchRecord search = search(out, "", List.of(KIND), "pause", "clock");
+
+        assertEquals(1, search.newFindings().size());
+        String entries = Files.readString(search.findings().get(0).run().resolve("known.yaml"));
+        assertTrue(entries.contains("faults: [pause]") && entries.contains("faults: [clock]"), entries);
+    }
+
+    @Test
+    void aFindingKeepsItsNumberWhenAnotherEpisodeSpeaksForIt(@TempDir Path out) throws Exception {
+        SearchRecord search = search(out, "", List.of(KIND), "delay kill", "clock", "kill");
+
+        assertEquals(
+                Map.of(List.of("kill"), 1, List.of("clock"), 2),
+                search.groups().stream()
+                        .collect(Collectors.toMap(group -> group.finding().faults(), search::numberOf)));
     }
 
     @Test
@@ -256,7 +272,7 @@ final class FindingsTest {
             SearchRecord search = search(out.resolve(name), "", List.of(KIND), "kill");
             String summary = Files.readString(search.findings().get(0).run().resolve("summary.md"));
             assertFalse(summary.contains(out.toString()), summary);
-            assertTrue(Pattern.compile("minos \\w+ '?EPISODE").matcher(summary).find(), summary);
+            assertTrue(summary.contains("\n    minos replay . --times 3\n"), summary);
         }
     }
 
@@ -269,9 +285,9 @@ final class FindingsTest {
 
         String summary = BugReport.of(
                         new LocatedFinding(finding, out), search.starts().get(0))
-                .markdown(BugReport.BESIDE);
+                .markdown();
 
-        assertTrue(summary.contains("faults   2 in the scenario; these were nearest"), summary);
+        assertTrue(summary.contains("Of 2 faults, these were nearest"), summary);
     }
 
     @Test
@@ -289,13 +305,13 @@ final class FindingsTest {
                 logs.resolve("node.log"),
                 "java.version=17.0.2\nprotocol version 1.1\n12:00 INFO: shelf v3.3.0-rc1, starting\n");
 
-        String summary = BugReport.of(finding, search.starts().get(0)).markdown(BugReport.BESIDE);
+        String summary = BugReport.of(finding, search.starts().get(0)).markdown();
 
         assertTrue(summary.startsWith("# shelf: "), summary);
-        assertTrue(summary.contains("version  its log says 'shelf v3.3.0-rc1'\n"), summary);
+        assertTrue(summary.contains(" in shelf v3.3.0-rc1.\n"), summary);
         assertTrue(
                 summary.contains(
-                        "command  java -Xmx1g Shelf --id {id} --listen=http://{http} --batch=64 --pw *** *** -H *** ***"
+                        "command: java -Xmx1g Shelf --id {id} --listen=http://{http} --batch=64 --pw *** *** -H *** ***"
                                 + " secret=*** --pin-token *** -listen {http} -peers {peers} -raftAddr *** -key {id} *** -join\n"),
                 summary);
         assertEquals(1, Pattern.compile("at <init>").matcher(summary).results().count(), summary);
@@ -333,7 +349,9 @@ final class FindingsTest {
                 search.findings().get(0).run().resolve("summary.md"),
                 SearchPage.write(search, out.resolve("a.html")))) {
             assertTrue(
-                    Files.readString(file).contains("that differ from the defaults: snapshot-every=10"),
+                    Pattern.compile("snapshot-every\\W+10")
+                            .matcher(Files.readString(file))
+                            .find(),
                     file::toString);
         }
     }
@@ -537,7 +555,14 @@ final class FindingsTest {
                 Path run = directory.work().resolve("episode");
                 Files.writeString(
                         Files.createDirectories(run.resolve("nodes/n1")).resolve("node.log"), "un défaut");
-                add(findings, directory, known, violated(run), symptoms, kinds);
+                RunResult result = violated(run);
+                String fault = kinds.contains("kill") ? "kill n1" : kinds.equals("clock") ? "clock n1 +1s" : "pause n1";
+                if (hasFaultLog) {
+                    Files.writeString(
+                            run.resolve("faults.jsonl"),
+                            "{\"time\":1,\"id\":1,\"phase\":\"installed\",\"fault\":\"" + fault + "\"}\n");
+                }
+                add(findings, directory, known, result, symptoms, kinds);
             }
             directory.end();
             return directory.all();
@@ -592,7 +617,7 @@ final class FindingsTest {
         Systems systems = (scenario, run) -> {
             throw new IOException("no cluster");
         };
-        Progress.Display nowhere = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        Console nowhere = Console.silent();
         return new ScenarioRun.Setup(1, "search", "minos search", systems, nowhere);
     }
 

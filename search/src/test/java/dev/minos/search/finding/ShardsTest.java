@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.judge.stored.Standing;
 import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ final class ShardsTest {
     @Test
     void aJournalWithoutAValidEndIsUnfinishedAndKeepsItsFindings() throws IOException {
         try (SearchDirectory killed = begin("a", "1/1", PASSES)) {
-            assertTrue(read(killed.path()).sentence().contains("unfinished"));
+            assertEquals(Standing.State.RUNNING, read(killed.path()).standing().state());
             Files.writeString(
                     Journal.in(killed.path()).get(0).file(),
                     "{\"end\":{\"sentence\":\"\"}}",

@@ -72,6 +72,6 @@ final class SuspectsTest {
                     new RunResultBuilder(scenario, directory).notes(notes).build(),
                     told::add);
         }
-        assertEquals(List.of("warning  episode 0: process 17 died", "warning  episode 3: a file is outside"), told);
+        assertEquals(List.of("warning: episode 0: process 17 died", "warning: episode 3: a file is outside"), told);
     }
 }

@@ -42,7 +42,7 @@ final class OnlineChecks implements AutoCloseable {
     }
 
     /**
-     * Returns the modes whose violation stops the run or its rounds, or all modes if a live page shows the verdicts.
+     * Returns the modes whose violation is announced, or stops the run or its rounds, or all modes if a live page shows the verdicts.
      */
     private static Set<String> modes(Scenario scenario, boolean isWatched) {
         if (!scenario.workload().kind().isOfRegisters()) {
@@ -54,7 +54,8 @@ final class OnlineChecks implements AutoCloseable {
         if (!scenario.timing().endless()) {
             Set<String> stopping = new TreeSet<>(scenario.stopAt());
             scenario.workload().readModes().stream()
-                    .filter(mode -> endsRounds(scenario, mode))
+                    .filter(mode -> endsRounds(scenario, mode)
+                            || (scenario.breaks() && scenario.expected(mode) == Expectation.LINEARIZABLE))
                     .forEach(stopping::add);
             return stopping;
         }
@@ -103,6 +104,9 @@ final class OnlineChecks implements AutoCloseable {
     }
 
     private void violated(String mode) {
+        if (scenario.expected(mode) == Expectation.LINEARIZABLE) {
+            state.foundViolation(mode + " reads are not linearizable");
+        }
         if (!scenario.stopAt().contains(mode)) {
             return;
         }

@@ -64,6 +64,7 @@ public final class ScenarioRun {
     private Setup setup;
     private RunFacts facts;
     private final RunState state;
+    private final Progress progress;
     private @Nullable IOException unwritten;
     private DiskLimits disks = new DiskLimits(Map.of());
     private MaskedFiles masked = new MaskedFiles(Secrets.NONE);
@@ -75,12 +76,12 @@ public final class ScenarioRun {
             @Nullable String suite,
             String command,
             Systems systems,
-            Progress.Display display,
+            Console display,
             Consumer<RunView> watcher,
             boolean drawn) {
         private static final Consumer<RunView> NOBODY = view -> {};
 
-        public Setup(long seed, @Nullable String suite, String command, Systems systems, Progress.Display display) {
+        public Setup(long seed, @Nullable String suite, String command, Systems systems, Console display) {
             this(seed, suite, command, systems, display, NOBODY, false);
         }
 
@@ -112,6 +113,7 @@ public final class ScenarioRun {
         this.facts = new RunFacts(scenario, origin, directory, Instant.now(), clock);
         this.state = new RunState();
         state.runAt(scenario.load());
+        this.progress = new Progress(scenario, state, setup.display());
     }
 
     private ScenarioRun(Companion companion, ScenarioRun episode) {
@@ -120,6 +122,7 @@ public final class ScenarioRun {
         this.facts = new RunFacts(
                 companion.scenario(), shared.origin(), companion.directory(), shared.started(), shared.clock());
         this.state = new RunState(episode.state);
+        this.progress = episode.progress;
     }
 
     void checkWith(Engine other) {
@@ -161,6 +164,7 @@ public final class ScenarioRun {
      */
     public List<RunResult> run(List<Companion> companions)
             throws IOException, InterruptedException, CannotInjectException {
+        setup.display().show(progress);
         if (facts.policy().endsBySignal() && facts.scenario().needs().contains(Need.DISK)) {
             // No cluster can start after the signal.
             String unused = diskDoubt();
@@ -264,7 +268,7 @@ public final class ScenarioRun {
     private final class Displays implements RunDisplays {
         @Override
         public Progress progress(ProgressSources sources) {
-            return Progress.start(facts.scenario(), state, sources, setup.display());
+            return progress.following(sources);
         }
 
         @Override
@@ -325,6 +329,7 @@ public final class ScenarioRun {
         }
         if (verdict.conclusion() == Conclusion.EXPECTED && observed.cluster().hadDiskFault()) {
             // Only a pass needs the experiment, which may start a cluster.
+            state.enter("looking for files outside {data}");
             run = run.withDiskDoubt(diskDoubt());
             verdict = Verdicts.of(modes, run.record(RunRules.judge(run)));
         }

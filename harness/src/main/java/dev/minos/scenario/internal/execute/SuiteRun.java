@@ -164,7 +164,7 @@ public final class SuiteRun {
     private void chooseCluster(Scenario scenario, boolean sharesWithNext) {
         String problem = shared == null || interrupted || shared.hasUnjudgedFailure() ? null : shared.problem();
         if (problem != null) {
-            setup.display().out().printf("%-16s starts a fresh cluster: %s%n", scenario.name(), problem);
+            setup.display().say(scenario.name() + " starts a fresh cluster: " + problem);
             stopSharedCluster();
         }
         if (shared == null && sharesWithNext) {

@@ -1,127 +1,142 @@
 package dev.minos.scenario.internal.explain;
 
 import dev.minos.fault.FaultLog;
-import dev.minos.fault.internal.language.Impact;
 import dev.minos.history.Operation;
 import dev.minos.scenario.internal.explain.Story.Line;
-import dev.minos.scenario.internal.judge.verdict.DiskFaults;
 import dev.minos.scenario.internal.record.timeline.FaultSpan;
-import dev.minos.scenario.internal.record.timeline.RunEvents;
 import dev.minos.scenario.internal.record.timeline.StatusSample;
 import dev.minos.scenario.internal.record.timeline.Timeline;
 import dev.minos.scenario.internal.record.timeline.Topology;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what a run's timeline says about its faults and its nodes. */
-record ClusterLines(Timeline timeline) {
-    private static final long SLOW_INJECTION_NANOS = 50_000_000;
-
-    /** Returns which nodes last reported that they lead, and which faults are active at this moment. */
-    String state(long nanos) {
-        String leaders = timeline.statusesAt(nanos).values().stream()
-                .filter(status -> status.leads() && !isDown(status.node(), nanos) && !hasExited(status, nanos))
-                .map(status -> status.node() + " leads" + inTerm(status.term()) + "; ")
-                .collect(Collectors.joining());
-        List<String> faults =
-                timeline.activeAt(nanos).stream().map(FaultSpan::fault).toList();
-        return leaders + (faults.isEmpty() ? "no fault is active" : "active: " + String.join("; ", faults));
+/** Selects the faults and the changes of the nodes that belong to a symptom. */
+record ClusterLines(Timeline timeline, Symptom symptom) {
+    /** The order in which events get the room of a story. */
+    private enum Rank {
+        FAULT,
+        /** A fact that a correct store should not show, such as a term that a restart has lowered. */
+        CLUE,
+        CONTEXT
     }
 
-    /**
-     * Returns the faults, the crashes and the changes of the nodes, in their order.
-     *
-     * @param write the acknowledged write that the failure concerns; null if there is none
-     */
-    List<Line> events(@Nullable Operation write) {
-        List<Line> lines = new ArrayList<>();
-        for (FaultSpan fault : timeline.faults()) {
-            if (fault.tookEffect()) {
-                lines.add(new Line(fault.fromNanos(), DiskFaults.text(fault) + completion(fault)));
-            }
-            if (fault.wasActive()
-                    && fault.log().phase() == FaultLog.Phase.HEALED
-                    && fault.impact() != Impact.RESTARTS) {
-                lines.add(new Line(fault.certain().toNanos(), "end of " + fault.fault()));
-            }
+    /** @param begins the fault that the line begins; null for other events */
+    record Event(Line line, Rank rank, @Nullable FaultSpan begins) {}
+
+    /** Returns up to so many events, from the first of the symptom's faults to its last line. */
+    List<Event> events(int room) {
+        // One line is left for what the faults have caused.
+        List<FaultSpan> faults = faults().stream().limit(room - 1).toList();
+        long fromNanos = faults.stream().mapToLong(FaultSpan::fromNanos).reduce(symptom.fromNanos(), Math::min);
+        List<Event> events = new ArrayList<>();
+        faults.forEach(fault -> addFault(events, fault));
+        addExitsAndSnapshots(events);
+        addStatuses(events);
+        return events.stream()
+                .filter(event -> fromNanos <= event.line.nanos() && event.line.nanos() <= symptom.toNanos())
+                .sorted(Comparator.comparing(Event::rank).thenComparingLong(event -> distance(event.line.nanos())))
+                .limit(room)
+                .toList();
+    }
+
+    /** Returns the faults that overlap the symptom, the likeliest to matter first, or else the last one before it. */
+    private List<FaultSpan> faults() {
+        List<FaultSpan> begun = timeline.faults().stream()
+                .filter(fault -> fault.tookEffect() && fault.fromNanos() <= symptom.toNanos())
+                .toList();
+        Set<String> seen = new HashSet<>();
+        List<FaultSpan> overlapping = begun.stream()
+                .filter(fault -> fault.toNanos() >= symptom.fromNanos())
+                .sorted(Comparator.comparing(FaultWords.Family::of)
+                        .thenComparingLong(fault -> distance(fault.fromNanos())))
+                .filter(fault -> seen.add(fault.fault()))
+                .toList();
+        return overlapping.isEmpty()
+                ? begun.stream().max(Comparator.comparingLong(FaultSpan::toNanos)).stream()
+                        .toList()
+                : overlapping;
+    }
+
+    private long distance(long nanos) {
+        return symptom.lines().stream()
+                .mapToLong(line -> Math.abs(line.nanos() - nanos))
+                .min()
+                .orElse(-nanos);
+    }
+
+    private void addFault(List<Event> events, FaultSpan fault) {
+        events.add(new Event(
+                new Line(fault.fromNanos(), FaultWords.beginning(fault, timeline.nodes())), Rank.FAULT, fault));
+        if (fault.log().phase() == FaultLog.Phase.HEALED
+                && !FaultWords.end(fault).isEmpty()) {
+            // Without its end, a fault would seem to last until the symptom.
+            events.add(new Event(new Line(fault.certain().toNanos(), FaultWords.end(fault)), Rank.CLUE, null));
         }
-        timeline.crashes()
-                .forEach(crash ->
-                        lines.add(new Line(crash.nanos(), crash.node() + " exits with code " + crash.exitCode())));
+    }
+
+    private void addExitsAndSnapshots(List<Event> events) {
+        timeline.crashes().stream()
+                .map(crash -> new Line(crash.nanos(), crash.node() + " exits with code " + crash.exitCode()))
+                .filter(exit -> symptom.lines().stream().noneMatch(own -> own.nanos() == exit.nanos()))
+                .forEach(exit -> events.add(new Event(exit, Rank.CLUE, null)));
         timeline.events().events().stream()
-                .filter(RunEvents.Event::isReceipt)
-                .forEach(event -> lines.add(new Line(event.fromNanos(), event.node() + " receives a snapshot")));
-        addStatuses(lines, write);
-        lines.sort(Comparator.comparingLong(Line::nanos));
-        return lines;
+                .filter(event -> event.isReceipt() && symptom.involves(event.node()))
+                .forEach(event -> events.add(new Event(
+                        new Line(event.fromNanos(), event.node() + " receives a snapshot"), Rank.CLUE, null)));
     }
 
-    /** Returns a clause if the injection took long, because its effect may then follow the next lines. */
-    private static String completion(FaultSpan fault) {
-        long nanos = fault.certain().fromNanos();
-        return nanos - fault.fromNanos() < SLOW_INJECTION_NANOS ? "" : "; in effect by " + new Line(nanos, "").time();
-    }
-
-    private boolean isDown(String node, long nanos) {
-        return timeline.topologyDuring(nanos, nanos).isDown(node);
-    }
-
-    private boolean hasExited(StatusSample since, long nanos) {
-        return timeline.crashes().stream()
-                .anyMatch(exit ->
-                        exit.node().equals(since.node()) && since.nanos() < exit.nanos() && exit.nanos() < nanos);
-    }
-
-    private void addStatuses(List<Line> lines, @Nullable Operation write) {
-        Map<String, StatusSample> latest = new HashMap<>();
+    private void addStatuses(List<Event> events) {
         Map<String, StatusSample> reported = new HashMap<>();
+        String leader = "";
         for (StatusSample status : timeline.statuses()) {
             // A sample has the time of its request, which a paused node answers only later.
-            if (status.error() == null && isDown(status.node(), status.nanos())) {
+            if (status.error() != null
+                    || timeline.topologyDuring(status.nanos(), status.nanos()).isDown(status.node())) {
                 continue;
             }
-            StatusSample before = latest.put(status.node(), status);
-            if (status.leads() && (before == null || !before.leads() || before.term() != status.term())) {
-                lines.add(new Line(
-                        status.nanos(), status.node() + " leads" + inTerm(status.term()) + absence(status, write)));
+            StatusSample earlier = reported.put(status.node(), status);
+            boolean isElected =
+                    status.leads() && (earlier == null || !earlier.leads() || earlier.term() != status.term());
+            if (isElected && !status.node().equals(leader)) {
+                leader = status.node();
+                addLeader(events, status);
             }
-            // The reports around a restart show what the node has kept.
-            StatusSample earlier = status.error() == null ? reported.put(status.node(), status) : null;
-            if (earlier != null
-                    && earlier.term() + earlier.commit() > 0
-                    && !NodeRow.status(earlier, "").equals(NodeRow.status(status, ""))
-                    && (!earlier.equals(before) || status.term() < earlier.term())) {
-                lines.add(new Line(
-                        status.nanos(),
-                        status.node() + ": " + NodeRow.status(status, "")
-                                + (status.term() == 0 && earlier.term() > 0 ? ", term 0" : "") + "; at "
-                                + new Line(earlier.nanos(), "").time() + " it had reported: "
-                                + NodeRow.status(earlier, "")));
+            if (earlier != null && status.term() < earlier.term()) {
+                String text = status.node() + " reports term " + status.term() + ", after term " + earlier.term();
+                events.add(new Event(new Line(status.nanos(), text), Rank.CLUE, null));
             }
+        }
+    }
+
+    private void addLeader(List<Event> events, StatusSample leader) {
+        String absence = symptom.write().map(write -> absence(leader, write)).orElse("");
+        Line line = new Line(
+                leader.nanos(),
+                leader.node() + " reports that it leads" + (leader.term() > 0 ? " in term " + leader.term() : "")
+                        + absence);
+        if (!absence.isEmpty()) {
+            events.add(new Event(line, Rank.CLUE, null));
+        } else if (symptom.involves(leader.node())) {
+            events.add(new Event(line, Rank.CONTEXT, null));
         }
     }
 
     /** Returns a clause if a new leader was away throughout the write. */
-    private String absence(StatusSample leader, @Nullable Operation write) {
-        String writer = write == null ? null : write.node();
-        if (write == null
-                || writer == null
-                || writer.equals(leader.node())
-                || leader.nanos() < write.completedNanos()) {
+    private String absence(StatusSample leader, Operation write) {
+        String writer = write.node();
+        if (writer == null || writer.equals(leader.node()) || leader.nanos() < write.completedNanos()) {
             return "";
         }
         Topology then = timeline.topologyDuring(write.invokedNanos(), write.completedNanos());
-        String where =
-                then.isDown(leader.node()) ? "down" : then.isCut(writer, leader.node()) ? "cut off from " + writer : "";
-        return where.isEmpty() ? "" : "; it was " + where + " during #" + write.index();
-    }
-
-    static String inTerm(long term) {
-        return term > 0 ? " in term " + term : "";
+        if (then.isDown(leader.node())) {
+            return "; it was down during that write";
+        }
+        return then.isCut(writer, leader.node()) ? "; it was cut off from " + writer + " during that write" : "";
     }
 }

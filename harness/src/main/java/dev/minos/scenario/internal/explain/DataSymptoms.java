@@ -8,11 +8,14 @@ import dev.minos.history.Outcome;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.explain.Story.Line;
 import dev.minos.scenario.internal.judge.failure.FailureKind;
+import dev.minos.scenario.internal.judge.mode.AnomalyKind;
 import dev.minos.scenario.internal.judge.mode.AnomalyText;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
+import dev.minos.scenario.internal.record.Clause;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,57 +24,109 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Tells the symptoms of wrong data by the operations that show them. */
 final class DataSymptoms {
-    private static final int MOST_OPERATIONS = 6;
+    private static final int MOST_OPERATIONS = 5;
+    private static final String LOSS = "an acknowledged write is lost";
+    private static final String DIVERGENCE = "the replicas diverge";
 
     private DataSymptoms() {}
 
     static Symptom ofAnomaly(RecordedRun run, FailureKind kind) throws IOException {
         ModeResult mode = run.verdict().mode(String.valueOf(kind.mode()));
         if (mode == null) {
-            return OutageSymptom.of(run, kind);
+            return Symptom.undated("a stale read", Symptom.said(run.verdict(), Clause.Kind.CHANGED_KEY));
         }
-        List<Integer> indexes = new ArrayList<>(mode.anomalies().stream()
-                .sorted(Comparator.comparing(anomaly -> !kind.covers(mode, anomaly)))
-                .map(Anomaly::operations)
-                .findFirst()
+        // The runs of early releases have only counterexamples.
+        Anomaly anomaly = mode.anomalies().stream()
+                .min(Comparator.comparing(one -> !kind.covers(mode, one)))
                 .or(() -> mode.violations().stream()
-                        .map(ModeResult.Violation::operations)
-                        .findFirst())
-                .orElse(List.of()));
+                        .findFirst()
+                        .map(one -> Anomaly.of(
+                                "nonlinearizable",
+                                one.sentence(),
+                                new Anomaly.Evidence(one.sentence(), one.operations()))))
+                .orElse(null);
+        if (anomaly == null) {
+            return Symptom.undated(kind.description(), run.verdict().sentence());
+        }
+        List<Integer> indexes = new ArrayList<>(anomaly.operations());
         indexes.removeIf(index ->
                 mode.violations().stream().anyMatch(one -> one.roleTypes().get(index) == Counterexample.Role.SETUP));
         List<Operation> cited = AnomalyText.cited(ViolationText.history(run), indexes);
-        return of(run, kind, cited.subList(Math.max(0, cited.size() - MOST_OPERATIONS), cited.size()));
+        List<Operation> told = cited.subList(Math.max(0, cited.size() - MOST_OPERATIONS), cited.size());
+        return of(run, title(run, kind, mode, anomaly, told), anomaly.description(), told);
     }
 
-    private static Symptom of(RecordedRun run, FailureKind kind, List<Operation> told) throws IOException {
-        OperationLines lines = new OperationLines(run.timeline());
-        return of(
-                kind,
-                told,
-                told.stream().map(operation -> lines.of(operation, "")).toList());
+    private static String title(
+            RecordedRun run, FailureKind kind, ModeResult mode, Anomaly anomaly, List<Operation> told)
+            throws IOException {
+        String inMode =
+                mode.mode().equals(OperationLines.of(run).usualMode()) ? "" : " in the mode '" + mode.mode() + "'";
+        if (kind.category() == FailureKind.Category.STALENESS_BOUND) {
+            return "a read" + inMode + " exceeds its staleness bound";
+        }
+        if (AnomalyKind.of(anomaly.name()) == AnomalyKind.INVENTED) {
+            return told.stream().anyMatch(one -> one.outcome() == Outcome.FAIL)
+                    ? "a rejected write takes effect"
+                    : "a read" + inMode + " returns a value that was not written";
+        }
+        if (!mode.subject().linearizability()) {
+            return "the guarantee '" + mode.mode() + "' is violated (" + AnomalyKind.family(anomaly.name()) + ")";
+        }
+        return switch (anomaly.name()) {
+            case "stale-read", "missed-write", "resurrected-value" ->
+                spansRestart(run, told) ? "an acknowledged write is missing" + inMode : "a stale read" + inMode;
+            case "lost-update" -> "two conditional writes replace the same value";
+            case "false-cas-mismatch" -> "a conditional write is refused although its value was there";
+            default -> "operations" + inMode + " are not linearizable";
+        };
     }
 
-    private static Symptom of(FailureKind kind, List<Operation> told, List<Line> lines) {
-        Operation write = told.stream()
-                .filter(operation -> operation.outcome() == Outcome.OK && !OperationLines.isRead(operation))
-                .reduce((earlier, later) -> later)
-                .orElse(null);
-        return new Symptom(kind.description(), told.isEmpty() ? 0 : told.get(0).invokedNanos(), lines, write);
+    /** Returns whether a node that took part in the operations was restarted between the first and the last of them. */
+    private static boolean spansRestart(RecordedRun run, List<Operation> told) throws IOException {
+        if (told.isEmpty()) {
+            return false;
+        }
+        Operation last = Collections.max(told, Comparator.comparingLong(Operation::invokedNanos));
+        long from = told.stream()
+                .filter(one -> !one.equals(last))
+                .mapToLong(Operation::invokedNanos)
+                .max()
+                .orElse(0);
+        return run.faults().stream()
+                .filter(fault -> fault.tookEffect() && fault.impact().restartsNodes())
+                .filter(fault -> from < fault.fromNanos() && fault.fromNanos() < last.completedNanos())
+                .anyMatch(fault -> told.stream().anyMatch(one -> fault.nodes().contains(String.valueOf(one.node()))));
+    }
+
+    private static Symptom of(RecordedRun run, String title, String summary, List<Operation> told) throws IOException {
+        if (told.isEmpty()) {
+            return Symptom.undated(title, summary);
+        }
+        OperationLines lines = OperationLines.of(run);
+        long fromNanos = told.stream().mapToLong(Operation::invokedNanos).min().orElseThrow();
+        return new Symptom(
+                title,
+                summary,
+                fromNanos,
+                told.stream().map(operation -> lines.of(operation, "")).toList(),
+                told);
     }
 
     /** Tells of the write that the verdict names, of the last read that returned it, and of the first read after that. */
-    static Symptom ofLoss(RecordedRun run, FailureKind kind) throws IOException {
+    static Symptom ofLoss(RecordedRun run) throws IOException {
         History history = ViolationText.history(run);
         List<Operation> lost = run.verdict().recorded().lostWrites().keys().stream()
                 .limit(1)
                 .flatMap(key -> AnomalyText.cited(history, key.operations()).stream())
                 .toList();
+        String count = run.verdict().recorded().lostWrites().sentence();
         if (lost.isEmpty()) {
-            return OutageSymptom.of(run, kind);
+            return Symptom.undated(
+                    LOSS, count.isEmpty() ? Symptom.said(run.verdict(), Clause.Kind.CHANGED_KEY) : count);
         }
         Operation write = lost.get(lost.size() - 1);
         List<Operation> reads = IntStream.range(0, history.size())
@@ -86,7 +141,7 @@ final class DataSymptoms {
                 .max(Comparator.comparingLong(Operation::completedNanos));
         long goneNanos = Math.max(
                 write.completedNanos(), seen.map(Operation::completedNanos).orElse(0L));
-        OperationLines told = new OperationLines(run.timeline());
+        OperationLines told = OperationLines.of(run);
         List<Line> lines = new ArrayList<>(List.of(told.of(write, "")));
         seen.ifPresent(read -> lines.add(told.of(read, "")));
         // A counter's reads do not show which updates they contain.
@@ -96,13 +151,16 @@ final class DataSymptoms {
         Optional<Operation> first = reads.stream()
                 .filter(read -> isVisible && read.invokedNanos() > goneNanos)
                 .findFirst();
-        first.ifPresentOrElse(
-                read -> lines.add(told.of(read, "; no later read shows #" + write.index())),
-                () -> reads.stream()
-                        .filter(read -> !returns(read, write))
-                        .reduce((earlier, last) -> last)
-                        .ifPresent(read -> lines.add(told.of(read, ""))));
-        return of(kind, List.of(write), lines);
+        Optional<Operation> missing = first.or(
+                () -> reads.stream().filter(read -> !returns(read, write)).reduce((earlier, last) -> last));
+        missing.ifPresent(
+                read -> lines.add(told.of(read, first.isPresent() ? "; no later read shows that write" : "")));
+        return new Symptom(
+                LOSS,
+                count,
+                write.invokedNanos(),
+                lines,
+                Stream.concat(Stream.of(write), missing.stream()).toList());
     }
 
     private static boolean returns(Operation read, Operation write) {
@@ -113,7 +171,8 @@ final class DataSymptoms {
     }
 
     /** Tells of the first key whose last reads at two nodes differ, although they began after every write. */
-    static Symptom ofDivergence(RecordedRun run, FailureKind kind) throws IOException {
+    static Symptom ofDivergence(RecordedRun run) throws IOException {
+        String summary = Symptom.said(run.verdict(), Clause.Kind.DIVERGED);
         History history = ViolationText.history(run);
         List<Operation> operations = IntStream.range(0, history.size())
                 .filter(i -> history.outcome(i) != Outcome.FAIL)
@@ -139,9 +198,9 @@ final class DataSymptoms {
             if (byResult.size() > 1) {
                 List<Operation> told = new ArrayList<>(writes.subList(Math.max(0, writes.size() - 2), writes.size()));
                 told.addAll(byResult.values());
-                return of(run, kind, told);
+                return of(run, DIVERGENCE, summary, told);
             }
         }
-        return OutageSymptom.of(run, kind);
+        return Symptom.undated(DIVERGENCE, summary);
     }
 }

@@ -5,39 +5,61 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.internal.describe.TrafficKinds;
 import dev.minos.scenario.internal.explain.Story.Line;
+import dev.minos.scenario.internal.judge.stored.RecordedRun;
+import dev.minos.scenario.internal.record.timeline.StatusSample;
 import dev.minos.scenario.internal.record.timeline.Timeline;
-import java.util.ArrayList;
+import dev.minos.system.ReadMode;
+import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Tells of one operation, with what the timeline proves about its node while it was in progress. */
-record OperationLines(Timeline timeline) {
-    /**
-     * Returns the line of an operation. An indeterminate operation is told at its invocation, and any other at its
-     * completion.
-     */
+/**
+ * Tells of one operation, with what the timeline proves about its node while it was in progress.
+ *
+ * @param usualMode the read mode that goes without saying
+ */
+record OperationLines(Timeline timeline, String usualMode) {
+    static OperationLines of(RecordedRun run) throws IOException {
+        String strongest = run.info().systemModes().stream()
+                .map(ReadMode::name)
+                .findFirst()
+                .orElse("");
+        return new OperationLines(run.timeline(), strongest);
+    }
+
+    /** Returns the line of an operation, at its completion or, if it is indeterminate, at its invocation. */
     Line of(Operation operation, String remark) {
         String node = Objects.requireNonNullElse(operation.node(), "a node");
-        String what = "#" + operation.index() + ", " + what(operation);
+        String subject = node + (leads(node, operation) ? ", the leader, " : " ");
         if (operation.outcome() == Outcome.INFO) {
             return new Line(
-                    operation.invokedNanos(),
-                    node + " gets " + what + ", which stays indeterminate" + error(operation) + remark);
+                    operation.invokedNanos(), subject + "gets " + what(operation) + ", whose outcome stays unknown");
         }
-        String took = " after " + Phrases.duration(operation.completedNanos() - operation.invokedNanos());
-        boolean isChange = operation.outcome() == Outcome.OK && !isRead(operation);
-        String text;
-        if (operation.outcome() == Outcome.FAIL) {
-            text = node + " rejects " + what + "," + took + error(operation);
-        } else if (operation.result() == null && isChange) {
-            text = node + " acknowledges " + what + "," + took;
-        } else {
-            text = node + " returns " + value(operation.result()) + " to " + what + "," + took;
-        }
+        boolean lacksMajority = operation.outcome() == Outcome.OK
+                && timeline.topologyDuring(operation.invokedNanos(), operation.completedNanos())
+                        .withoutMajority()
+                        .contains(node);
         return new Line(
                 operation.completedNanos(),
-                text + remark + circumstances(node, operation) + (isChange ? fsyncs(operation) : ""));
+                subject + response(operation) + (lacksMajority ? ", although it reaches no majority" : "") + remark);
+    }
+
+    private String response(Operation operation) {
+        if (operation.outcome() == Outcome.FAIL) {
+            return "rejects " + what(operation)
+                    + (operation.error() == null ? "" : " (" + Phrases.shortened(operation.error()) + ")");
+        }
+        if (operation.f().equals(Operation.READ) && operation.key() != null) {
+            boolean isUsual = operation.mode() == null || operation.mode().equals(usualMode);
+            return "returns " + value(operation.result()) + " for " + Phrases.key(operation.key())
+                    + (isUsual ? "" : " in the mode '" + operation.mode() + "'");
+        }
+        String fsyncs = isChange(operation) ? fsyncs(operation) : "";
+        return operation.result() == null
+                ? "acknowledges " + what(operation) + fsyncs
+                : "returns " + value(operation.result()) + " to " + what(operation) + fsyncs;
     }
 
     static boolean isRead(Operation operation) {
@@ -45,37 +67,36 @@ record OperationLines(Timeline timeline) {
                 || TrafficKinds.isReadOnlyTransaction(operation.f(), operation.argument());
     }
 
-    private static String what(Operation operation) {
-        String from = operation.f().equals(Operation.CAS) ? " from " + value(operation.expected()) + " to" : "";
-        return "the " + (operation.mode() == null ? "" : operation.mode() + " ") + operation.f()
-                + (operation.key() == null ? "" : " of " + Phrases.key(operation.key()))
-                + (operation.argument() == null
-                        ? ""
-                        : (from.isEmpty() ? " with" : from) + " " + value(operation.argument()));
+    static boolean isChange(Operation operation) {
+        return operation.outcome() == Outcome.OK && !isRead(operation);
     }
 
-    static String value(@Nullable Object value) {
+    private static String what(Operation operation) {
+        String key = operation.key() == null ? "" : Phrases.key(operation.key());
+        return switch (key.isEmpty() ? "" : operation.f()) {
+            case Operation.WRITE -> key + " = " + value(operation.argument());
+            case Operation.CAS ->
+                key + " = " + value(operation.argument()) + " in place of " + value(operation.expected());
+            default ->
+                "the " + operation.f() + (key.isEmpty() ? "" : " of " + key)
+                        + (operation.argument() == null ? "" : " with " + value(operation.argument()));
+        };
+    }
+
+    private static String value(@Nullable Object value) {
         return value == null ? "no value" : Phrases.shortened(Phrases.value(value));
     }
 
-    private static String error(Operation operation) {
-        return operation.error() == null ? "" : " (" + Phrases.shortened(operation.error()) + ")";
-    }
-
-    /** Returns the role that the node reported around the operation, and whether it certainly lacked a majority. */
-    private String circumstances(String node, Operation operation) {
-        List<String> facts = new ArrayList<>();
-        if (timeline.topologyDuring(operation.invokedNanos(), operation.completedNanos())
-                .withoutMajority()
-                .contains(node)) {
-            facts.add("reaches no majority");
-        }
-        timeline.tracks().stream()
-                .filter(track -> track.node().equals(node))
-                .map(track -> track.during(operation.invokedNanos(), operation.completedNanos()))
-                .filter(roles -> !roles.isEmpty())
-                .forEach(roles -> facts.add("is " + roles));
-        return facts.isEmpty() ? "" : "; " + node + " " + String.join(" and ", facts);
+    /** Returns whether the node said that it leads, both before the operation and after it. */
+    private boolean leads(String node, Operation operation) {
+        StatusSample before = timeline.statusesAt(operation.invokedNanos()).get(node);
+        Optional<StatusSample> after = timeline.statuses().stream()
+                .filter(status -> status.node().equals(node) && status.nanos() >= operation.completedNanos())
+                .findFirst();
+        return before != null
+                && before.leads()
+                && after.filter(status -> status.error() == null && !status.leads())
+                        .isEmpty();
     }
 
     /** Returns a clause if the disks were observed, and no majority of them had an fsync during the operation. */
@@ -84,7 +105,6 @@ record OperationLines(Timeline timeline) {
         if (synced == null || 2 * synced.size() > timeline.nodes().size()) {
             return "";
         }
-        return "; " + (synced.isEmpty() ? "no node" : "only " + String.join(" and ", synced))
-                + " had an fsync between its request and its response";
+        return synced.isEmpty() ? " without any fsync" : " after an fsync on only " + FaultWords.list(synced);
     }
 }

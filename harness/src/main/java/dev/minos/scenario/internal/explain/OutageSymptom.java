@@ -1,76 +1,150 @@
 package dev.minos.scenario.internal.explain;
 
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.scenario.internal.explain.Story.Line;
 import dev.minos.scenario.internal.judge.failure.FailureKind;
+import dev.minos.scenario.internal.judge.failure.StoreFailures;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.record.Clause;
+import dev.minos.scenario.internal.record.Note;
 import dev.minos.scenario.internal.record.timeline.FaultSpan;
 import dev.minos.scenario.internal.record.timeline.Interval;
+import dev.minos.scenario.internal.record.timeline.NodeSpan;
 import dev.minos.scenario.internal.record.timeline.Served;
 import dev.minos.scenario.internal.record.timeline.StatusSample;
 import dev.minos.scenario.internal.record.timeline.Timeline;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 
 /** Tells the symptom of a failure that no single operation or crash shows. */
 final class OutageSymptom {
+    /** Fewer requests in a row may have met the last fault. */
+    private static final int FEWEST_FAILURES = 3;
+
+    private static final int MOST_KINDS = 2;
+    private static final String WRITES = "writes";
+
     private OutageSymptom() {}
 
-    /** Tells what clients got during a stall or, for any other failure, since the last fault, and how the nodes ended. */
+    /** Tells which nodes failed which requests during a stall or since the last fault, and what they reported then. */
     static Symptom of(RecordedRun run, FailureKind kind) throws IOException {
+        if (kind.category() == FailureKind.Category.OTHER) {
+            String sentence = run.verdict().recorded().failures().stream()
+                    .filter(note -> StoreFailures.kind(note).equals(kind))
+                    .map(Note::sentence)
+                    .findFirst()
+                    .orElse(kind.description());
+            return Symptom.undated(StringUtils.uncapitalize(sentence.split(": ", 2)[0]), sentence);
+        }
+        boolean isStall = kind.category() == FailureKind.Category.STALL;
+        Interval time = isStall ? stall(run) : sinceLastFault(run);
+        History history = ViolationText.history(run);
+        Map<String, List<Integer>> failing = failing(history, time);
+        List<Line> lines = new ArrayList<>();
+        failing.entrySet().stream()
+                .limit(MOST_KINDS)
+                .forEach(
+                        same -> lines.add(new Line(time.toNanos(), failures(history, same.getKey(), same.getValue()))));
+        run.timeline().statusesAt(time.toNanos()).values().stream()
+                .filter(status -> status.error() != null || !status.role().equals(NodeSpan.UNKNOWN))
+                .collect(Collectors.groupingBy(
+                        status -> NodeRow.status(status, ""),
+                        LinkedHashMap::new,
+                        Collectors.mapping(StatusSample::node, Collectors.toList())))
+                .forEach(
+                        (status, nodes) -> lines.add(new Line(time.toNanos(), FaultWords.list(nodes) + ": " + status)));
+        String title = isStall
+                ? "the cluster stops serving" + requests(failing)
+                : nodes(run, history, failing) + requests(failing);
+        String summary = Symptom.said(run.verdict(), isStall ? Clause.Kind.STALL : Clause.Kind.NO_RECOVERY);
+        return new Symptom(title, summary, time.fromNanos(), lines, List.of());
+    }
+
+    private static Interval stall(RecordedRun run) throws IOException {
+        return run.verdict().recorded().failures().stream()
+                .filter(note ->
+                        note.kind() == Clause.Kind.STALL && note.details().toNanos() > 0)
+                .map(note ->
+                        new Interval(note.details().fromNanos(), note.details().toNanos()))
+                .findFirst()
+                .orElse(sinceLastFault(run));
+    }
+
+    private static Interval sinceLastFault(RecordedRun run) throws IOException {
         Timeline timeline = run.timeline();
-        long last = timeline.statuses().stream()
-                .mapToLong(StatusSample::nanos)
-                .max()
-                .orElse(0);
+        long begun = run.info().begunNanos();
+        long last = timeline.statuses().stream().mapToLong(StatusSample::nanos).reduce(begun, Math::max);
         long calm = timeline.faults().stream()
                 .filter(FaultSpan::tookEffect)
                 .mapToLong(FaultSpan::toNanos)
                 .filter(nanos -> nanos < last)
-                .max()
-                .orElse(run.info().begunNanos());
-        Interval time = run.verdict().recorded().failures().stream()
-                .filter(note -> kind.category() == FailureKind.Category.STALL
-                        && note.kind() == Clause.Kind.STALL
-                        && note.details().toNanos() > 0)
-                .map(note ->
-                        new Interval(note.details().fromNanos(), note.details().toNanos()))
-                .findFirst()
-                .orElse(new Interval(calm, last));
-        if (time.nanos() <= 0) {
-            return new Symptom(kind.description(), 0, List.of(), null);
-        }
-        List<Line> lines = new ArrayList<>(service(ViolationText.history(run), time));
-        timeline.statusesAt(time.toNanos())
-                .forEach((node, status) ->
-                        lines.add(new Line(time.toNanos(), node + ": " + NodeRow.status(status, ""))));
-        return new Symptom(kind.description(), time.fromNanos(), lines, null);
+                .reduce(begun, Math::max);
+        return new Interval(calm, last);
     }
 
-    /** Returns a line for each kind of request that began and ended in this time, with its most frequent error. */
-    private static List<Line> service(History history, Interval time) {
-        Map<String, List<Integer>> byKind = IntStream.range(0, history.size())
-                .filter(i -> time.covers(history.invokedNanos(i)) && time.covers(history.completedNanos(i)))
-                .boxed()
-                .collect(Collectors.groupingBy(i -> NodeRow.kindOf(history, i), TreeMap::new, Collectors.toList()));
-        List<Line> lines = new ArrayList<>();
-        byKind.forEach((kind, rows) -> {
-            List<Integer> unserved =
-                    rows.stream().filter(i -> !Served.is(history, i)).toList();
-            String error = NodeRow.mostFrequentError(history, unserved).stream()
-                    .map(same -> "; " + NodeRow.counted(history, same))
-                    .collect(Collectors.joining());
-            lines.add(new Line(
-                    time.toNanos(),
-                    "since " + new Line(time.fromNanos(), "").time() + ", " + (rows.size() - unserved.size()) + " of "
-                            + rows.size() + " " + kind + " were served" + error));
-        });
-        return lines;
+    /** Returns the rows of each kind of request that a node had been failing when this time ended. Writes come first. */
+    private static Map<String, List<Integer>> failing(History history, Interval time) {
+        Map<List<String>, List<Integer>> inARow = new LinkedHashMap<>();
+        for (int i = 0; i < history.size(); i++) {
+            if (time.covers(history.invokedNanos(i)) && time.covers(history.completedNanos(i))) {
+                List<Integer> rows = inARow.computeIfAbsent(
+                        List.of(NodeRow.kindOf(history, i), String.valueOf(history.node(i))), any -> new ArrayList<>());
+                rows.add(i);
+                if (Served.is(history, i)) {
+                    rows.clear();
+                }
+            }
+        }
+        inARow.values().removeIf(rows -> rows.size() < FEWEST_FAILURES);
+        Map<String, List<Integer>> byKind = new TreeMap<>(
+                Comparator.comparing((String kind) -> !kind.endsWith(WRITES)).thenComparing(kind -> kind));
+        inARow.forEach((kindAndNode, rows) -> byKind.computeIfAbsent(kindAndNode.get(0), any -> new ArrayList<>())
+                .addAll(rows));
+        return byKind;
+    }
+
+    private static String failures(History history, String kind, List<Integer> rows) {
+        String error = NodeRow.mostFrequentError(history, rows)
+                .map(same -> ": " + Phrases.shortened(String.valueOf(history.error(same.get(0)))))
+                .orElse("");
+        return FaultWords.subject(nodesOf(history, rows.stream()), "has", "have") + " failed " + rows.size() + " "
+                + kind + " in a row" + error;
+    }
+
+    private static List<String> nodesOf(History history, Stream<Integer> rows) {
+        return rows.map(row -> Objects.requireNonNullElse(history.node(row), "a node"))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static String nodes(RecordedRun run, History history, Map<String, List<Integer>> failing) {
+        int count = nodesOf(history, failing.values().stream().flatMap(List::stream))
+                .size();
+        if (count == 0) {
+            return "the cluster does not recover";
+        }
+        if (count >= run.info().clusterSize()) {
+            return "the cluster no longer serves";
+        }
+        return count == 1 ? "a node no longer serves" : "some nodes no longer serve";
+    }
+
+    /** Names the failing requests, unless they are of both kinds. */
+    private static String requests(Map<String, List<Integer>> failing) {
+        return Stream.of(WRITES, "reads")
+                .filter(kind -> !failing.isEmpty() && failing.keySet().stream().allMatch(other -> other.endsWith(kind)))
+                .map(kind -> " " + kind)
+                .collect(Collectors.joining());
     }
 }

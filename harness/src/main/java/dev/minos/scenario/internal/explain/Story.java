@@ -6,32 +6,41 @@ import dev.minos.scenario.internal.judge.failure.FailureKind;
 import dev.minos.scenario.internal.judge.mode.AnomalyText;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.judge.verdict.RunVerdict;
+import dev.minos.scenario.internal.record.timeline.FaultSpan;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.ToLongFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The recorded facts that lead to one failure, in their order. A story states no cause: each line can be checked against the
- * files of its run.
+ * One failure in words: its title, and the recorded facts that lead to it, in their order. A story states no cause: each
+ * line can be checked against the files of its run.
  *
- * @param title the failure in one line; that of a crash has its node, its time and its message
+ * @param title what happened, and under which fault
+ * @param expected what the store should have done, as a sentence
+ * @param summary what it did instead
+ * @param trace the log of a crash
  */
-public record Story(String title, List<Line> lines) {
+public record Story(String title, String expected, String summary, List<Line> lines, List<String> trace) {
     private static final int MOST_STORIES = 3;
 
     /** The failures that describe how a run ended. They get a story only if no other failure has one. */
     private static final Set<FailureKind.Category> AFTERMATH =
             Set.of(FailureKind.Category.OTHER, FailureKind.Category.DIVERGED, FailureKind.Category.NO_RECOVERY);
 
-    /** The most faults and changes of the nodes in a story. Those nearest to the failure's own lines are preferred. */
-    private static final int MOST_EVENTS = 14;
+    private static final int USUAL_LINES = 7;
 
-    /** The most faults and changes of the nodes that may precede the failure's first line. */
-    private static final int MOST_EARLIER = 8;
+    /** A symptom with many lines of its own still gets so many events. */
+    private static final int FEWEST_EVENTS = 3;
+
+    private static final int FAULTS_IN_A_TITLE = 2;
 
     /** A fact, and its moment on the run's clock. */
     public record Line(long nanos, String text) {
@@ -44,73 +53,100 @@ public record Story(String title, List<Line> lines) {
         }
     }
 
-    /** Returns the stories of the first failures that a run's scenario forbids or expects. A loss stands for its anomalies. */
+    /** Returns the stories of the first failures that a run's scenario forbids or expects. */
     public static List<Story> of(RecordedRun run) throws IOException {
+        return of(run, mode -> !mode.met() || mode.expectation() != Expectation.ANY);
+    }
+
+    /** Returns the stories of the first failures that a run's scenario forbids. */
+    public static List<Story> ofForbidden(RecordedRun run) throws IOException {
+        return of(run, mode -> !mode.met());
+    }
+
+    private static List<Story> of(RecordedRun run, Predicate<ModeResult> isTold) throws IOException {
         RunVerdict verdict = run.verdict();
         List<FailureKind> kinds = FailureKind.shownBy(run);
-        List<Story> stories = new ArrayList<>();
+        Map<String, Story> stories = new LinkedHashMap<>();
         for (FailureKind kind : kinds) {
             ModeResult mode = kind.mode() == null ? null : verdict.mode(kind.mode());
-            boolean isAllowed = mode != null && mode.met() && mode.expectation() == Expectation.ANY;
+            boolean isAllowed = mode != null && !isTold.test(mode);
+            // A loss stands for the anomalies that it causes.
             boolean followsLoss = kinds.contains(FailureKind.LOST_WRITES) && kind.mayFollowLoss();
             boolean isAftermath = !stories.isEmpty() && AFTERMATH.contains(kind.category());
             if (!isAllowed && !followsLoss && !isAftermath && stories.size() < MOST_STORIES) {
-                stories.add(of(run, kind));
+                Story story = of(run, kind);
+                stories.putIfAbsent(story.title, story);
             }
         }
-        return stories.stream()
-                .filter(story -> !story.lines.isEmpty())
-                .distinct()
-                .toList();
+        return List.copyOf(stories.values());
     }
 
-    /** Returns the story of one failure. It has no lines if the run's files do not date the failure. */
+    /** Returns the story of one failure. */
     public static Story of(RecordedRun run, FailureKind kind) throws IOException {
         Symptom symptom = Symptom.of(run, kind);
-        List<Line> own = symptom.lines();
-        if (own.isEmpty()) {
-            return new Story(symptom.title(), List.of());
-        }
-        ClusterLines cluster = new ClusterLines(run.timeline());
-        List<Line> lines = new ArrayList<>(nearest(cluster.events(symptom.write()), symptom.fromNanos(), own));
-        // An event at the moment of the symptom follows it, unless the symptom tells of it already.
-
-        lines.removeIf(
-                event -> own.stream().anyMatch(line -> line.nanos == event.nanos && line.text.startsWith(event.text)));
-        lines.addAll(0, own);
-        lines.add(0, new Line(symptom.fromNanos(), cluster.state(symptom.fromNanos())));
+        int room = Math.max(FEWEST_EVENTS, USUAL_LINES - symptom.lines().size());
+        List<ClusterLines.Event> events = new ClusterLines(run.timeline(), symptom).events(room);
+        List<Line> lines = new ArrayList<>(symptom.lines());
+        events.forEach(event -> lines.add(event.line()));
         lines.sort(Comparator.comparingLong(Line::nanos));
-        return new Story(symptom.title(), lines);
+        List<FaultSpan> faults = events.stream()
+                .flatMap(event -> Stream.ofNullable(event.begins()))
+                .toList();
+        // The title of a crash ends with its message.
+        String[] title = symptom.title().split("(?=: )", 2);
+        return new Story(
+                AnomalyText.plain((title[0] + " " + circumstance(run, kind, symptom, faults)).strip()
+                        + (title.length > 1 ? title[1] : "")),
+                expected(run.verdict(), kind),
+                AnomalyText.plain(sentence(symptom.summary())),
+                lines,
+                kind.trace());
     }
 
-    /** Returns the events up to the last of the symptom's lines that are nearest to one, and a line for each run of the others. */
-    private static List<Line> nearest(List<Line> all, long fromNanos, List<Line> own) {
-        long lastNanos = own.stream().mapToLong(Line::nanos).max().orElseThrow();
-        List<Line> events =
-                all.stream().filter(event -> event.nanos <= lastNanos).toList();
-        long earlier = events.stream().filter(event -> event.nanos < fromNanos).count();
-        ToLongFunction<Line> distance = event -> own.stream()
-                .mapToLong(line -> Math.abs(line.nanos - event.nanos))
-                .min()
-                .orElseThrow();
-        List<Line> told = events.stream()
-                .skip(Math.max(0, earlier - MOST_EARLIER))
-                .sorted(Comparator.comparingLong(distance))
-                .limit(MOST_EVENTS)
-                .toList();
-        List<Line> lines = new ArrayList<>();
-        for (int i = 0; i < events.size(); ) {
-            int omitted = (int) events.stream()
-                    .skip(i)
-                    .takeWhile(event -> !told.contains(event))
-                    .count();
-            lines.add(
-                    omitted < 2
-                            ? events.get(i)
-                            : new Line(events.get(i).nanos, "(" + omitted + " events are left out)"));
-            i += Math.max(1, omitted);
+    private static String circumstance(RecordedRun run, FailureKind kind, Symptom symptom, List<FaultSpan> told) {
+        if (told.isEmpty()) { // A reused cluster may have met the faults of an earlier scenario.
+            boolean isNew = run.stored().conditions().earlierScenarios().isEmpty();
+            return isNew && kind.category() != FailureKind.Category.OTHER ? "without any fault" : "";
         }
-        return lines;
+        List<FaultSpan> faults = told.stream()
+                .sorted(Comparator.comparing(FaultWords.Family::of))
+                .toList();
+        String nouns = faults.stream()
+                .map(FaultWords.Family::noun)
+                .distinct()
+                .limit(FAULTS_IN_A_TITLE)
+                .collect(Collectors.joining(" and "));
+        if (kind.equals(FailureKind.LOST_WRITES)) {
+            return "in " + nouns;
+        }
+        // A stall begins with its fault, and may outlast it.
+        long nanos = kind.category() == FailureKind.Category.STALL
+                ? (symptom.fromNanos() + symptom.toNanos()) / 2
+                : symptom.toNanos();
+        FaultSpan first = faults.get(0);
+        return (first.certain().covers(nanos) ? "during " : "after ") + nouns;
+    }
+
+    private static String expected(RunVerdict verdict, FailureKind kind) {
+        ModeResult mode = kind.mode() == null ? null : verdict.mode(kind.mode());
+        return switch (kind.category()) {
+            case LOST_WRITES -> "An acknowledged write stays readable until another replaces it.";
+            case ANOMALY ->
+                mode == null || mode.subject().linearizability()
+                        ? "Operations are linearizable: each sees the writes that were acknowledged before it began, and no value that was not written."
+                        : sentence(mode.subject().title() + " " + mode.subject().claim());
+            case STALENESS_BOUND -> "No read is staler than the store's bound allows.";
+            case CRASH_LINE, EXIT -> "A node keeps running, and starts again after a fault.";
+            case DIVERGED -> "Once the faults are over, all replicas hold the same values.";
+            case STALL -> "The store serves as long as enough of its nodes are up and connected.";
+            case NO_RECOVERY, OTHER -> "Once the faults are over, the store works as it did before them.";
+        };
+    }
+
+    private static String sentence(String text) {
+        return text.isEmpty()
+                ? text
+                : Character.toUpperCase(text.charAt(0)) + text.substring(1) + (text.endsWith(".") ? "" : ".");
     }
 
     /** Returns the lines as text, each after its time. */

@@ -4,7 +4,6 @@ import dev.minos.checker.Counterexample;
 import dev.minos.checker.internal.explain.OperationPicture;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
-import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.describe.Reason;
@@ -27,7 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The anomalies of a run and the state of its nodes, for the terminal and for a failed JUnit test. */
+/** The anomalies of a run and the state of its nodes, for a failed JUnit test and for the journal of a search. */
 public final class ViolationText {
     /** A longer history is not read again only to draw a few of its operations. */
     private static final long MAX_HISTORY_BYTES = 100 << 20;
@@ -36,33 +35,9 @@ public final class ViolationText {
 
     private ViolationText() {}
 
-    /**
-     * Returns the lines to print below a scenario's result. Modes in which anything may happen are left to the report.
-     *
-     * @param directory the run's directory
-     */
-    public static List<String> lines(List<ModeResult> modes, Path directory) {
-        return read(directory, run -> lines(modes, run, Set.of(), ViolationText::ofNodes));
-    }
-
-    private static List<String> lines(
-            List<ModeResult> modes, RecordedRun run, Set<String> hidden, Function<RecordedRun, List<String>> rest) {
-        List<String> lines = new ArrayList<>();
-        for (ModeResult mode : modes) {
-            if ((mode.expectation() != Expectation.ANY || mode.violatesClaim())
-                    && !mode.anomalies().isEmpty()) {
-                separate(lines);
-                of(mode, run, hidden).forEach(line -> lines.add(line.isEmpty() ? line : "  " + line));
-                separate(lines);
-            }
-        }
-        List<String> nodes = rest.apply(run);
-        if (!nodes.isEmpty()) {
-            separate(lines);
-            nodes.forEach(line -> lines.add("  " + line));
-            separate(lines);
-        }
-        return lines;
+    /** Returns the anomalies of one mode, with the picture of its first counterexample. */
+    public static List<String> lines(ModeResult mode, RecordedRun run) {
+        return mode.anomalies().isEmpty() ? List.of() : of(mode, run, Set.of());
     }
 
     /** Returns the stories of a run's failures, and then the state of its nodes, without indentation. */
@@ -105,16 +80,6 @@ public final class ViolationText {
         return lines;
     }
 
-    /**
-     * Returns the {@link #lines} of a run without what it says elsewhere: the quoted anomaly, staleness bounds and
-     * Knossos' opinion.
-     */
-    public static List<String> below(RunResult result) {
-        return unquoted(
-                result.verdict(),
-                read(result.directory(), run -> lines(result.modes(), run, SHOWN_ELSEWHERE, ViolationText::ofCluster)));
-    }
-
     /** Returns the lines for the anomalies of one mode, without indentation and without what the run says elsewhere. */
     public static List<String> below(RunResult result, ModeResult mode) {
         return unquoted(result.verdict(), read(result.directory(), run -> of(mode, run, SHOWN_ELSEWHERE)));
@@ -129,15 +94,6 @@ public final class ViolationText {
             rest.removeIf(line -> line.strip().equals(quoted.description()));
         });
         return rest;
-    }
-
-    /**
-     * Returns the description in a line of {@link #lines}, without its article, if the sentence quotes it, and
-     * otherwise an empty string.
-     */
-    public static String quoted(String line, String sentence) {
-        String text = line.strip().replaceFirst("^([\\w-]+: )?([Tt]he )?", "");
-        return text.contains(" ") && sentence.contains(text) ? text : "";
     }
 
     /** Returns how many reads of a mode were stale, and by how much. The result is empty if that was not measured. */
@@ -193,12 +149,6 @@ public final class ViolationText {
         details.keySet().removeAll(hidden);
         lines.addAll(AnomalyText.details(details));
         return lines;
-    }
-
-    private static void separate(List<String> lines) {
-        if (lines.isEmpty() || !lines.get(lines.size() - 1).isEmpty()) {
-            lines.add("");
-        }
     }
 
     /**

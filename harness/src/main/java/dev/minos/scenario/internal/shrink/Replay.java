@@ -6,28 +6,21 @@ import dev.minos.fault.internal.language.Alias;
 import dev.minos.fault.internal.language.Targets;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Condition;
-import dev.minos.scenario.Expectation;
-import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.OnlineResult;
-import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.describe.file.ScenarioBuilder;
 import dev.minos.scenario.internal.describe.file.Suite;
-import dev.minos.scenario.internal.judge.failure.FailureKind;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.judge.stored.RunInfo;
 import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import dev.minos.scenario.internal.record.RunDirectory;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,17 +32,11 @@ import java.util.stream.Stream;
  * @param scenario with the faults of the run in place of its own schedule
  * @param unbroken whether the run had faults and none of them took effect
  * @param packets whether its nodes were joined by packets, in namespaces
- * @param verdicts the run's verdict on each mode; empty when it had no verdict
- * @param outcome the outcome of the whole run; empty when it had no verdict
+ *  @param outcome the outcome of the whole run; empty when it had no verdict
  */
-public record Replay(
-        Scenario scenario, boolean unbroken, long seed, boolean packets, Map<String, String> verdicts, String outcome) {
+public record Replay(Scenario scenario, boolean unbroken, long seed, boolean packets, String outcome) {
     /** The seed in the line of a fault, which decides which bytes of which file are damaged. */
     private static final Pattern SEED = Pattern.compile(" seed -?\\d+$");
-
-    public Replay {
-        verdicts = Map.copyOf(verdicts);
-    }
 
     /** Returns whether the directory is that of one run (that of a suite holds several). */
     public static boolean isRun(Path directory) {
@@ -68,8 +55,7 @@ public record Replay(
         // The log counts from the start of the run, a plan from the end of the warm-up.
         Plan plan = Plan.replayOf(run.faults(), Replay::again, stoppedNanos)
                 .after(begun.plus(scenario.timing().warmUp()).negated());
-        Map<String, String> verdicts = new LinkedHashMap<>();
-        verdict.modes().forEach(mode -> verdicts.put(mode.mode(), mode.verdict().text()));
+
         return new Replay(
                 // The recorded times of steps that follow events would miss those events the next time.
                 scenario.plan().isAdaptive() || scenario.rounds() > 1
@@ -79,7 +65,6 @@ public record Replay(
                 scenario.breaks() && plan.steps().isEmpty(),
                 facts.seedNumber(),
                 facts.isInNamespaces(),
-                verdicts,
                 Files.exists(run.verdict()) || verdict.conclusion() == Conclusion.VIOLATED
                         ? verdict.conclusion().text()
                         : "");
@@ -145,52 +130,5 @@ public record Replay(
             again.add(ScenarioBuilder.of(scenario, draft -> draft.name = name).withSeed(null));
         }
         return new Suite("replay", "Replay of the faults of a recorded run.", again);
-    }
-
-    /**
-     * Returns how often each mode got the same verdict as in the run, a line for each; and the whole run, if it was not
-     * as expected. A mode of which nothing is expected has no line, since a fixed store may still violate it.
-     */
-    public List<String> compared(List<RunResult> results) {
-        List<String> lines = new ArrayList<>();
-        if (!outcome.isEmpty() && !outcome.equals(Conclusion.EXPECTED.text())) {
-            List<RunResult> alike = results.stream()
-                    .filter(result -> result.conclusion().text().equals(outcome))
-                    .toList();
-            long same = alike.stream().filter(this::hasSymptom).count();
-            lines.add(again("the run", outcome, same, results.size())
-                    + (same == alike.size() ? "" : " (" + (alike.size() - same) + " failed in another way)"));
-        }
-        verdicts.entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(entry -> {
-            List<ModeResult> modes = results.stream()
-                    .flatMap(result -> result.modes().stream())
-                    .filter(mode -> mode.mode().equals(entry.getKey()))
-                    .toList();
-            Expectation expected = modes.isEmpty()
-                    ? scenario.expected(entry.getKey())
-                    : modes.get(0).expectation();
-            long same = modes.stream()
-                    .filter(mode -> mode.verdict().text().equals(entry.getValue()))
-                    .count();
-            boolean isMeant =
-                    expected == Expectation.VIOLATION && entry.getValue().equals(ModeResult.Word.VIOLATED.text());
-            if (expected != Expectation.ANY) {
-                lines.add(again(
-                        entry.getKey(), entry.getValue() + (isMeant ? ", as expected" : ""), same, results.size()));
-            }
-        });
-        return lines;
-    }
-
-    private boolean hasSymptom(RunResult result) {
-        try {
-            return FailureKind.isShownBy(scenario.symptom(), new RecordedRun(result.directory()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static String again(String what, String verdict, long same, int runs) {
-        return String.format("%-12s was %s; reproduced in %d of %d", what, verdict, same, runs);
     }
 }

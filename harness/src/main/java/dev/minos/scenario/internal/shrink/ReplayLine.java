@@ -62,6 +62,11 @@ public final class ReplayLine {
         return environment(System.getenv(CLASS_PATH)) + "minos " + name + " " + word(run);
     }
 
+    /** Returns the line of a command that takes a run, and writes its own runs to {@code out}. */
+    public static String command(String name, Path run, Path out) {
+        return command(name, run) + (out.equals(Path.of("runs")) ? "" : " --out " + word(out));
+    }
+
     /** Returns the path as one argument in a shell. */
     public static String word(Path file) {
         return quoted(path(file));

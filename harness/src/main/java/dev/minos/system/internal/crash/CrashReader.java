@@ -27,6 +27,9 @@ public final class CrashReader {
     /** The frame of the main program. Only an exception that reached the top has such a frame. */
     private static final Pattern MAIN_PROGRAM = Pattern.compile("<(module|main)>'?$");
 
+    private static final Set<TraceFormat> EXCEPTIONS =
+            EnumSet.of(TraceFormat.JVM, TraceFormat.GO, TraceFormat.RUST, TraceFormat.PYTHON, TraceFormat.RUBY);
+
     private final List<String> log;
     private final Predicate<String> isCrashLine;
     private final Set<TraceFormat> table;
@@ -131,6 +134,19 @@ public final class CrashReader {
     /** Returns the crash with which the process ended. It is one of {@link #logged} if that explains the exit. */
     public CrashReport ofExit(int code) {
         return explaining(code, log.size()).orElseGet(() -> unannounced(code));
+    }
+
+    /** Returns the uncaught exception that is the last thing in the log, although it need not end a process. */
+    public Optional<CrashReport> lastException() {
+        return logged.stream()
+                .reduce((earlier, later) -> later)
+                .filter(last -> linesAfter(last) == 0 && isException(last));
+    }
+
+    /** Returns whether a report is that of an exception or a panic. A Rust panic has frames only on request. */
+    private boolean isException(CrashReport report) {
+        return log.get(report.from()).startsWith("thread '")
+                || EXCEPTIONS.contains(traceAt(report.from()).format());
     }
 
     /**

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The signals of which a crashing program dies. */
-enum Signal {
+public enum Signal {
     SIGSEGV(11, "Segmentation fault|: SEGV"),
     SIGBUS(7, "Bus error"),
     SIGILL(4, "Illegal instruction"),
@@ -45,7 +45,7 @@ enum Signal {
                 .findFirst();
     }
 
-    static Optional<Signal> ofExit(int code) {
+    public static Optional<Signal> ofExit(int code) {
         return Arrays.stream(values())
                 .filter(signal -> signal.exitCode() == code)
                 .findFirst();

@@ -23,11 +23,8 @@ import dev.minos.system.Request;
 import dev.minos.testing.TakesLong;
 import dev.minos.testing.harness.MapStore;
 import dev.minos.yaml.FileMistakeException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,7 +127,7 @@ final class PlanRoundsTest {
     void aReplayChangesNothingButTheName() {
         Scenario written =
                 ScenarioFile.parse("s.yaml", SCENARIO + "rounds: 4\nsymptom: diverged\nplan: ['0s +50ms pause n1']");
-        Scenario replay = new Replay(written, false, 1, false, Map.of(), "violated")
+        Scenario replay = new Replay(written, false, 1, false, "violated")
                 .times(1)
                 .scenarios()
                 .get(0);
@@ -158,7 +155,7 @@ final class PlanRoundsTest {
     }
 
     private RunResult run(Flaw flaw, String lines) throws Exception {
-        Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        Console silent = Console.silent();
         ScenarioRun.Setup setup = new ScenarioRun.Setup(1, null, "test", (scenario, run) -> new Store(flaw), silent);
         return new ScenarioRun(ScenarioFile.parse("s.yaml", SCENARIO + lines), setup, new RunDirectory(directory))
                 .run();

@@ -11,6 +11,7 @@ import dev.minos.scenario.internal.execute.RunDisplays.ProgressSources;
 import dev.minos.scenario.internal.execute.client.RunState;
 import dev.minos.system.NodeStatus;
 import dev.minos.testing.Await;
+import dev.minos.testing.TakesLong;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -32,12 +33,12 @@ class ProgressTest {
     private final RunState state = new RunState();
     private final AtomicReference<String> fault = new AtomicReference<>();
 
-    private Progress start(boolean terminal) {
-        return Progress.start(
-                HEALTHY,
-                state,
-                new ProgressSources(() -> Optional.of(LEADER), fault::get, () -> null),
-                new Progress.Display(new PrintWriter(out, true), terminal));
+    private Console start(boolean terminal) {
+        Console console =
+                new Console(new PrintWriter(out, true), terminal, text -> text.replace("top secret", "***")).live();
+        console.show(new Progress(HEALTHY, state, console)
+                .following(new ProgressSources(() -> Optional.of(LEADER), fault::get, () -> null)));
+        return console;
     }
 
     private void await(String text) {
@@ -48,9 +49,9 @@ class ProgressTest {
     }
 
     @Test
-    void onATerminalOneLineIsWrittenOverAndIsGoneAtTheEnd() throws InterruptedException {
-        try (Progress progress = start(true)) {
-            await("leader n2 term 7  starting");
+    void onATerminalOneLineIsWrittenOverAndIsGoneAtTheEnd() {
+        try (Console console = start(true)) {
+            await("starting  10 s left  n2 leads");
             state.enter("warm-up");
             await("warm-up");
         }
@@ -59,45 +60,40 @@ class ProgressTest {
     }
 
     @Test
-    void noLeaderIsReportedOnlyAfterOneWasSeen() throws InterruptedException {
-        AtomicReference<Optional<NodeStatus>> leader = new AtomicReference<>(Optional.empty());
-        try (Progress progress = Progress.start(
-                HEALTHY,
-                state,
-                new ProgressSources(leader::get, () -> null, () -> null),
-                new Progress.Display(new PrintWriter(out, true), true))) {
-            await("op/s  starting");
-            leader.set(Optional.of(LEADER));
-            state.enter("warm-up");
-            await("leader n2 term 7  warm-up");
-            leader.set(Optional.empty());
-            state.enter("running");
-            await("no leader  running");
+    void aViolationIsAnnouncedOnceWhileTheRunGoesOn() {
+        try (Console console = start(true)) {
+            state.foundViolation("consistent reads are not linearizable");
+            await("not linearizable");
+            fault.set("kill n1");
+            await("kill n1");
         }
+        assertEquals(1, out.toString().chars().filter(c -> c == '\n').count(), out::toString);
+    }
+
+    @Test
+    void textIsMaskedBeforeItIsWrappedAndCannotMoveTheCursor() {
+        try (Console console = start(false)) {
+            console.say("label ", "x".repeat(90) + " top secret \033[2J" + " word".repeat(40));
+        }
+        assertTrue(out.toString().lines().allMatch(line -> line.length() <= Console.COLUMNS), out::toString);
+        assertFalse(out.toString().contains("secret") || out.toString().contains("\033"), out::toString);
     }
 
     @Test
     void theTimeLeftIsBlankOnceThePlannedTimeHasPassed() {
         Duration planned = Duration.ofSeconds(8);
-        assertEquals(",   1 s left", Progress.timeLeft(planned, 7));
-        assertEquals(" ".repeat(12), Progress.timeLeft(planned, 8));
-        assertEquals(" ".repeat(12), Progress.timeLeft(planned, 20));
+        assertEquals("1 s left", Progress.timeLeft(planned, 7));
+        assertEquals("", Progress.timeLeft(planned, 8));
         assertEquals("", Progress.timeLeft(Timing.ENDLESS, 20));
     }
 
     @Test
-    void aLogGetsOnlyTheFaults() throws InterruptedException {
-        try (Progress progress = start(false)) {
-            state.enter("running");
-            fault.set("isolate n2");
-            await("isolate n2");
-            state.enter("quiet");
-            fault.set("kill n1");
-            await("kill n1");
+    @TakesLong
+    void inAPipeLongSilencesShareOneLine() {
+        try (Console console = start(false)) {
+            await(" ... 10 s left ... 10 s left");
+            console.line("an event");
         }
-        assertTrue(
-                out.toString().matches("healthy +fault at \\d+ s: isolate n2\nhealthy +fault at \\d+ s: kill n1\n"),
-                out::toString);
-        assertFalse(out.toString().contains("\u001b"), out::toString);
+        assertEquals(" ... 10 s left ... 10 s left\nan event\n", out.toString());
     }
 }

@@ -15,8 +15,6 @@ import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -143,7 +141,7 @@ final class SubtleBugProperties {
     }
 
     private static RunResult run(Trial trial, MisbehavingStore store) throws Exception {
-        Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        Console silent = Console.silent();
         ScenarioRun.Setup setup = new ScenarioRun.Setup(trial.seed, null, "test", (scenario, home) -> store, silent);
         Path directory = Files.createTempDirectory("testbed");
         try (WarmCluster shared = new WarmCluster(setup, directory)) {

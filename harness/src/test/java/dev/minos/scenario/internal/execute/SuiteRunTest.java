@@ -12,8 +12,6 @@ import dev.minos.scenario.internal.execute.reuse.Systems;
 import dev.minos.scenario.internal.judge.stored.RunJson;
 import dev.minos.scenario.internal.record.RunDirectory;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -133,7 +131,7 @@ final class SuiteRunTest {
 
     private SuiteRun run(Suite suite, Systems systems, List<RunResult> told) throws IOException {
         RunDirectory directory = RunDirectory.create(root, "quick", Instant.EPOCH, 1);
-        Progress.Display display = new Progress.Display(new PrintWriter(new StringWriter()), false);
+        Console display = Console.silent();
         ScenarioRun.Setup setup = new ScenarioRun.Setup(1, "quick", "run", systems, display);
         return new SuiteRun(suite, setup, directory, told::add);
     }

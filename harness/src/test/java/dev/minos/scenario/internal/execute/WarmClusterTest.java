@@ -14,8 +14,6 @@ import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.testing.harness.MapStore;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -103,7 +101,7 @@ final class WarmClusterTest {
     }
 
     private WarmCluster cluster() {
-        Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        Console silent = Console.silent();
         Systems stores = (scenario, directory) -> {
             data.clear();
             return store;

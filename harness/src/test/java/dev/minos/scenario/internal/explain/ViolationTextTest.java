@@ -12,6 +12,7 @@ import dev.minos.testing.harness.ModeResultBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,21 +20,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ViolationTextTest {
     @Test
-    void evidenceIsPrintedWithoutAHistoryButNotForAModeThatAllowsAnything(@TempDir Path directory) {
+    void evidenceIsPrintedWithoutAHistory(@TempDir Path directory) throws IOException {
         assertEquals(
                 List.of(
-                        "",
-                        "  unexpected violation in scan:",
-                        "  read-skew: The total was 97.",
-                        "    - it saw 47 (#4)",
-                        "  refuted: serializable",
-                        ""),
-                ViolationText.lines(
-                        List.of(violated("cached", Expectation.ANY), violated("scan", Expectation.KEPT)), directory));
+                        "unexpected violation in scan:",
+                        "read-skew: The total was 97.",
+                        "  - it saw 47 (#4)",
+                        "refuted: serializable"),
+                ViolationText.lines(violated("scan", Expectation.KEPT), new RecordedRun(directory)));
     }
 
     @Test
-    void anOperationIsToldWithTheRolesOfItsNodeAroundThatTime(@TempDir Path directory) throws IOException {
+    void aNodeThatMayNotHaveLedYetIsNotCalledTheLeader(@TempDir Path directory) throws IOException {
         Files.writeString(directory.resolve("history.jsonl"), """
                 {"index":4,"time":22,"process":0,"type":"invoke","f":"read","key":"a","node":"n2"}
                 {"index":5,"time":23,"process":0,"type":"ok","f":"read","key":"a","value":47,"node":"n2"}
@@ -44,12 +42,9 @@ class ViolationTextTest {
                 """);
         RecordedRun run = new RecordedRun(directory);
 
-        String line = new OperationLines(run.timeline())
-                .of(run.history().operation(0), "")
-                .text();
+        String line = OperationLines.of(run).of(run.history().operation(0), "").text();
 
-        assertTrue(line.startsWith("n2 returns 47 to #4, the read of a,"), line);
-        assertTrue(line.endsWith("; n2 is a follower in term 7 or the leader in term 8"), line);
+        assertEquals("n2 returns 47 for a", line);
     }
 
     @Test
@@ -76,7 +71,7 @@ class ViolationTextTest {
         Files.writeString(
                 Files.createDirectories(run.resolve("nodes/n2")).resolve("node.log"),
                 "started n2\nerror 1\007\nerror 2\007\n" + "x".repeat(5000));
-        List<String> lines = ViolationText.lines(List.of(), run);
+        List<String> lines = ViolationText.ofCluster(run);
         assertEquals(
                 List.of(
                         "n1  leader, term 13",
@@ -84,9 +79,13 @@ class ViolationTextTest {
                         "fails  not ready since 2.0 s; 0 of 3 writes ok since 5.0 s",
                         "error  3 x no slot 7 (last at 7.0 s)",
                         "log    2 x error 2?",
-                        "log    " + "x".repeat(300) + "...",
-                        ""),
-                lines.stream().skip(2).map(String::strip).toList());
+                        "log    " + "x".repeat(300) + "..."),
+                lines.subList(lines.size() - 6, lines.size()).stream()
+                        .map(String::strip)
+                        .toList());
+        assertEquals(
+                "a node no longer serves writes without any fault",
+                Story.of(new RecordedRun(run)).get(0).title());
     }
 
     @Test
@@ -105,7 +104,9 @@ class ViolationTextTest {
                 request.formatted(1, "n2", "\"fail\",\"error\":\"no leader\"").repeat(3)
                         + request.formatted(2, "n1", "\"ok\""));
         List<String> lines = ViolationText.ofCluster(run);
-        assertEquals(List.of("the log of n1 at its crash:", "  | at loadIndex"), lines.subList(0, 2));
+        assertTrue(
+                Collections.indexOfSubList(lines, List.of("the log of n1 at its crash:", "  | at loadIndex")) >= 0,
+                lines::toString);
         assertEquals(
                 List.of(), lines.stream().filter(line -> line.contains("fails")).toList());
     }
@@ -128,7 +129,7 @@ class ViolationTextTest {
         Files.writeString(run.resolve("history.jsonl"), round.repeat(3));
         assertEquals(
                 List.of("fails  0 of 3 send requests ok since 0.0 s; 0 of 3 writes ok since 0.0 s"),
-                ViolationText.lines(List.of(), run).stream()
+                ViolationText.ofCluster(run).stream()
                         .map(String::strip)
                         .filter(line -> line.startsWith("fails"))
                         .toList());

@@ -6,23 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Plan;
-import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Load;
-import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.describe.file.ScenarioYaml;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.record.RunDirectory;
-import dev.minos.testing.harness.ModeResultBuilder;
-import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,7 +56,7 @@ final class ReplayTest {
         assertEquals(Duration.ofSeconds(6), replay.scenario().timing().time());
         assertNull(replay.scenario().until());
         assertEquals(42, replay.seed());
-        assertEquals(Map.of("default", "violated"), replay.verdicts());
+
         assertEquals(
                 List.of("isolated-leader-1", "isolated-leader-2"),
                 replay.times(2).scenarios().stream().map(Scenario::name).toList());
@@ -155,30 +149,6 @@ final class ReplayTest {
                         .load());
         Files.writeString(run.scenario(), SCENARIO.formatted("time: 12s"));
         assertNull(Replay.of(new RecordedRun(run.path())).scenario().load());
-    }
-
-    @Test
-    void aModeThatPromisesNothingIsNotCompared() {
-        Scenario scenario = ScenarioFile.parse("a.yaml", SCENARIO.formatted("time: 12s"));
-        Map<String, String> before = Map.of("consistent", "violated", "default", "violated", "stale", "violated");
-        List<ModeResult> modes = List.of(
-                mode("consistent", ModeResult.Word.LINEARIZABLE, Expectation.LINEARIZABLE),
-                mode("default", ModeResult.Word.VIOLATED, Expectation.VIOLATION),
-                mode("stale", ModeResult.Word.VIOLATED, Expectation.ANY));
-        RunResult fixed = new RunResultBuilder(scenario, directory)
-                .operations(7)
-                .modes(modes)
-                .build();
-        assertEquals(
-                List.of(
-                        "the run      was violated; reproduced in 0 of 1",
-                        "consistent   was violated; reproduced in 0 of 1",
-                        "default      was violated, as expected; reproduced in 1 of 1"),
-                new Replay(scenario, false, 1, false, before, "violated").compared(List.of(fixed)));
-    }
-
-    private static ModeResult mode(String name, ModeResult.Word verdict, Expectation expectation) {
-        return new ModeResultBuilder(name, verdict, expectation).build();
     }
 
     @Test

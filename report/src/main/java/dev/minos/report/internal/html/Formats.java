@@ -6,6 +6,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.Values;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.describe.Plural;
+import dev.minos.scenario.internal.judge.stored.Standing;
 import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import java.util.Collection;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Formats numbers, times and stored values for people to read. */
@@ -186,6 +188,11 @@ public final class Formats {
     public static String outcome(Conclusion conclusion) {
         String words = RunVerdict.outcome(conclusion);
         return Character.toUpperCase(words.charAt(0)) + words.substring(1);
+    }
+
+    /** Returns the word for an outcome that may not be final. */
+    public static String outcome(Standing standing, Conclusion conclusion) {
+        return StringUtils.capitalize(standing.word(conclusion));
     }
 
     /** Returns a mark that tells outcomes apart without colour. */

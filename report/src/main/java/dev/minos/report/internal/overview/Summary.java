@@ -57,7 +57,7 @@ public final class Summary {
                 """,
                 outcome.text(),
                 Formats.mark(outcome),
-                standing.word(outcome),
+                Formats.outcome(standing, outcome),
                 headline.title(),
                 Markup.when(runs.size() == 1, runs.get(0).basis()),
                 Markup.when(!headline.detail().isEmpty(), Markup.of("<p>{}</p>", headline.detail())),

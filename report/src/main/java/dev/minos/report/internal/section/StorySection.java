@@ -37,6 +37,7 @@ public final class StorySection {
         return Markup.of(
                 "<section class=\"story\"><h3>Story</h3><p class=\"hint\">These are recorded facts in their order. Open a line to see the logs at that moment.</p>{}</section>",
                 stories.stream()
+                        .filter(story -> !story.lines().isEmpty())
                         .map(story -> Markup.of(
                                 "<h4><bdi>{}</bdi></h4><ol>{}</ol>",
                                 Formats.visible(story.title(), 300),

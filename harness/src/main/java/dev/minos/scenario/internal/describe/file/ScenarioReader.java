@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the top level of a scenario file, and checks that its parts fit together. */
@@ -66,6 +67,9 @@ public final class ScenarioReader {
     }
 
     private static Scenario read(YamlMap yaml, @Nullable List<ReadMode> modes, boolean recorded) {
+        if (!yaml.has("workload") && Stream.of("command", "requests", "driver").anyMatch(yaml::has)) {
+            throw yaml.mistake("name", "This is a system file, and no scenario. Name it with --system.");
+        }
         Workload workload = WorkloadReader.read(yaml.allowing(KEYS).map("workload"), modes);
         ScheduleReader.requireForms(yaml);
         Timing timing = timing(yaml);

@@ -45,6 +45,7 @@ public final class RunState {
         private volatile boolean failed;
         private volatile boolean enough;
         private volatile @Nullable String difference;
+        private volatile @Nullable String violation;
     }
 
     public RunState() {
@@ -119,6 +120,15 @@ public final class RunState {
 
     public @Nullable String difference() {
         return shared.difference;
+    }
+
+    /** Notes a forbidden violation that the online check has found. */
+    public void foundViolation(String what) {
+        shared.violation = what;
+    }
+
+    public @Nullable String violation() {
+        return shared.violation;
     }
 
     public long operations() {

@@ -13,10 +13,12 @@ import dev.minos.scenario.internal.record.log.LogTemplates;
 import dev.minos.system.LogRules;
 import dev.minos.system.internal.crash.CrashReader;
 import dev.minos.system.internal.crash.CrashReport;
+import dev.minos.system.internal.crash.Signal;
 import dev.minos.system.internal.crash.TraceFormat;
 import dev.minos.system.internal.host.NodeOutput;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -38,6 +40,7 @@ import java.util.stream.Collectors;
  * at a time.
  */
 public final class CrashScan {
+    private static final long SURVIVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** The key of the failure that stands for the crashes beyond the limits. Nothing is known of them. */
     public static final String UNREAD_KEY = Note.OTHER_FAILURE + "a log reports more crashes than were read";
@@ -169,8 +172,10 @@ public final class CrashScan {
                 .map(log::lastWords)
                 .orElseGet(log::lastWords);
         ProcessCrashes process = ProcessCrashes.atEnd(log, rules, all, index);
-        CrashReport report = process.reader().ofExit(code);
-
+        CrashReport report = process.reader()
+                .lastException()
+                .filter(any -> Signal.ofExit(code).isEmpty() && !outlivedItsLog(all, index))
+                .orElseGet(() -> process.reader().ofExit(code));
         long ordinal = 1
                 + all.stream()
                         .limit(index < all.size() ? index : 0)
@@ -185,6 +190,18 @@ public final class CrashScan {
         // A service beside the nodes is not grouped with them.
         Clause.Kind kind = node.startsWith(Services.PREFIX) ? Clause.Kind.OTHER : Clause.Kind.EXIT;
         return process.describing(new Clause(kind, sentence, node, code, LogLine.cut(last, LogLine.KEPT)), report);
+    }
+
+    /** Returns whether a process is known to have run on after its last line, before the exit with this index. */
+    private static boolean outlivedItsLog(List<ProcessEvent> all, int index) {
+        if (index >= all.size()) {
+            return false;
+        }
+        ProcessEvent exit = all.get(index);
+        return all.stream()
+                .limit(index)
+                .anyMatch(
+                        event -> event.logBytes() == exit.logBytes() && exit.nanos() - event.nanos() > SURVIVAL_NANOS);
     }
 
     private void addLogged(String node, Map<Place, Note> reasons) throws IOException {

@@ -149,6 +149,13 @@ public record FailureKind(
                 : recursIn(List.of(family(result, anomaly.name(), RunRecord.NONE)));
     }
 
+    /** Returns whether the first anomaly of a mode, which is the one that is drawn, shows this failure. */
+    public boolean isShownFirstIn(ModeResult result) {
+        return isWrongData()
+                && !result.anomalies().isEmpty()
+                && covers(result, result.anomalies().get(0));
+    }
+
     /** Returns the kind by which a run is grouped: the first of {@link #findings}, or null. */
     public static @Nullable FailureKind of(RecordedRun run) throws IOException {
         return findings(run).stream().findFirst().orElse(null);

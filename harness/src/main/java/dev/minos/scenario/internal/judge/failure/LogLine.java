@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * @param endByte the position after its newline
  * @param isResumable whether the next line begins there; false if the node may still be writing this one
  */
-record LogLine(String text, int number, long endByte, boolean isResumable) {
+public record LogLine(String text, int number, long endByte, boolean isResumable) {
     /** The number of characters of a line that identify a crash. */
     static final int KEPT = 4000;
 
@@ -60,7 +60,7 @@ record LogLine(String text, int number, long endByte, boolean isResumable) {
         return LogExcerpts.withoutColours(LogTemplates.shortened(text, KEPT));
     }
 
-    static String cut(String line, int length) {
+    public static String cut(String line, int length) {
         String text = line.strip();
         return text.length() <= length ? text : LogTemplates.shortened(text, length) + "…";
     }

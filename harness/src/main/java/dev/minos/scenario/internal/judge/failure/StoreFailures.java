@@ -98,7 +98,8 @@ public final class StoreFailures {
                 first.trace());
     }
 
-    private static FailureKind kind(Note failure) {
+    /** Returns the kind of a failure that is no crash. */
+    public static FailureKind kind(Note failure) {
         return switch (failure.kind()) {
             case DIVERGED -> new FailureKind(Category.DIVERGED, "diverged", "the replicas do not converge", null);
             // One long run with the same faults shows this as lost writes, so a scenario file can reproduce it.

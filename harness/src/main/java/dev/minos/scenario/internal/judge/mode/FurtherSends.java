@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * Adds to a violation the operations that Minos sent more than once, since they may explain it. It works for any
  * checker.
  */
-final class FurtherSends {
-    private static final String DETAIL = "sent more than once";
+public final class FurtherSends {
+    public static final String DETAIL = "sent more than once";
     private static final int MOST = 3;
 
     private FurtherSends() {}

@@ -58,6 +58,15 @@ public final class DiskFaults {
         return sentences;
     }
 
+    /** Returns the {@link #harshness} of a run's faults; none if they cannot be read. */
+    public static List<String> harshness(RunDirectory run) {
+        try {
+            return harshness(FaultSpan.read(run.faults()));
+        } catch (IOException unreadable) {
+            return List.of();
+        }
+    }
+
     /** Returns a sentence for each thing that the disks did and that ext4 on a usual device does not. */
     public static List<String> harshness(List<FaultSpan> faults) {
         return faults.stream()
@@ -66,14 +75,6 @@ public final class DiskFaults {
                 .distinct()
                 .map(disk -> "The failure may need " + disk + ".")
                 .toList();
-    }
-
-    /** Returns the line of a fault and, for a crash point or a power failure, its moment and what the disks did. */
-    public static String text(FaultSpan fault) {
-        return fault.fault()
-                + (isPowerFailure(fault) || fault.log().evidence().containsKey(FileStep.EVIDENCE)
-                        ? details(fault)
-                        : "");
     }
 
     private static boolean isPowerFailure(FaultSpan fault) {
@@ -85,15 +86,19 @@ public final class DiskFaults {
         return fault.kind() == null ? other : EFFECTS.getOrDefault(fault.kind(), other);
     }
 
+    /** Returns the step at which the fault struck, after a space; empty if it had none. */
+    public static String moment(FaultSpan fault) {
+        String step = fault.log().evidence().get(FileStep.EVIDENCE);
+        return step == null ? "" : " " + FileStep.parse(step).moment();
+    }
+
     /** Returns the step at which the fault struck, if any, and what the disks did, each after a space. */
     public static String details(FaultSpan fault) {
-        String step = fault.log().evidence().get(FileStep.EVIDENCE);
         String damage = fault.nodes().stream()
                 .filter(fault.log().evidence()::containsKey)
                 .map(node -> node + ": "
                         + fault.log().evidence().getOrDefault(node, "").split("; then ", 2)[0])
                 .collect(Collectors.joining("; ", " (", ")"));
-        return (step == null ? "" : " " + FileStep.parse(step).moment())
-                + (fault.kind() == FaultKind.KILL ? "" : damage);
+        return moment(fault) + (fault.kind() == FaultKind.KILL ? "" : damage);
     }
 }

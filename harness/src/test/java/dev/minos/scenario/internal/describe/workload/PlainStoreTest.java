@@ -10,7 +10,7 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.scenario.internal.execute.Progress;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.Capability;
@@ -20,8 +20,6 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.internal.spi.BoundedLag;
 import dev.minos.testing.harness.MapStore;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -113,7 +111,7 @@ final class PlainStoreTest {
     }
 
     private RunResult run(String scenario, Store store) throws Exception {
-        Progress.Display display = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        Console display = Console.silent();
         ScenarioRun.Setup setup = new ScenarioRun.Setup(1, null, "test", (any, run) -> store, display);
         RunDirectory run = new RunDirectory(Files.createTempDirectory(directory, "run"));
         return new ScenarioRun(ScenarioFile.parse("f.yaml", scenario), setup, run).run();

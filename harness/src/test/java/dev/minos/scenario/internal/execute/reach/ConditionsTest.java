@@ -109,12 +109,11 @@ final class ConditionsTest {
     }
 
     @Test
-    void aRunThatReachesEverythingSaysSoAndOwesServiceFromTheFailoverOn() {
+    void aRunThatReachesEverythingSaysSoAndOwesServiceDuringTheFailover() {
         Conditions conditions = on(Capability.LEADER);
         Conditions.OfStep step = killing("n1", conditions);
         follows("n2", "n2");
         acknowledges("n2", 0);
-        long failedOver = now;
         assertTrue(step.hold());
         kill("n1", Phase.HEALED);
         acknowledges("n2", 0);
@@ -125,7 +124,7 @@ final class ConditionsTest {
 
         assertEquals(List.of(), conditions.missed());
         assertEquals("1 failover, 1 restart, 3 acknowledged writes", text(conditions));
-        assertEquals(failedOver, conditions.excused().get(0).toNanos());
+        assertEquals(List.of(), conditions.excused());
     }
 
     @Test

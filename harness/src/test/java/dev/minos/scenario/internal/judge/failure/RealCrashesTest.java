@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -130,7 +131,9 @@ final class RealCrashesTest {
         for (Output later : crashes) {
             assertEquals(Set.of(only(survived), only(later)), Set.copyOf(kinds("line", later.after(earlier))));
         }
-        assertEquals(2, kinds("line", new Output(survived.log, 1)).size());
+        assertEquals(2, kinds("line wrote", new Output(survived.log, 1)).size());
+        assertEquals(
+                List.of(only(survived)), kinds("line", new Output(survived.log, 1)), "an exit at once is that crash");
     }
 
     @ParameterizedTest
@@ -304,7 +307,11 @@ final class RealCrashesTest {
                 bytes = Files.size(log);
             } else {
                 events.add(new ProcessEvent(
-                        Kind.valueOf(word.toUpperCase(Locale.ROOT)), events.size(), bytes, output.code, "fault"));
+                        Kind.valueOf(word.toUpperCase(Locale.ROOT)),
+                        TimeUnit.SECONDS.toNanos(2L * events.size()),
+                        bytes,
+                        output.code,
+                        "fault"));
             }
         }
         scan = new CrashScan(nodes, RULES, node -> events);

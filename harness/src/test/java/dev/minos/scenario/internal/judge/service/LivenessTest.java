@@ -131,8 +131,11 @@ final class LivenessTest {
 
                 assertEquals(List.of(), stalls(faults, bound));
                 assertEquals(
-                        slow.size() == 1 ? stalls(List.of(), bound) : List.of(),
+                        slow.size() == 1
+                                ? new Liveness(NODES, asked).stalls(history(), WORKLOAD.kind(), List.of(), 0, 500)
+                                : List.of(),
                         new Liveness(NODES, asked).stalls(history(), WORKLOAD.kind(), faults, 0, 500));
+                assertFalse(stalls(List.of(), bound).isEmpty());
             }
         }
     }

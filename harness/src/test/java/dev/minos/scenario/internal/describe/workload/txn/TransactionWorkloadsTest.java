@@ -20,13 +20,11 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.describe.Reason;
-import dev.minos.scenario.internal.execute.Progress;
+import dev.minos.scenario.internal.execute.Console;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.Guarantee;
 import dev.minos.yaml.FileMistakeException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,7 +60,7 @@ final class TransactionWorkloadsTest {
     }
 
     private RunResult run(String scenario) throws Exception {
-        Progress.Display display = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        Console display = Console.silent();
         ScenarioRun.Setup setup =
                 new ScenarioRun.Setup(1, null, "test", (any, run) -> new ModelStore(longestLag), display);
         RunDirectory run = new RunDirectory(Files.createDirectories(directory.resolve("run")));
