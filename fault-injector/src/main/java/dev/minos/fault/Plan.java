@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -216,10 +217,13 @@ public record Plan(List<Step> steps) {
         return new Plan(both);
     }
 
-    /** Returns this plan, delayed by a pause. */
+    /** Returns this plan, delayed by a pause. A negative pause moves no step before the plan's start. */
     public Plan after(Duration pause) {
         return new Plan(steps.stream()
-                .map(step -> step.start() == Start.AT ? step.withTimes(step.at().plus(pause), step.hold()) : step)
+                .map(step -> step.start() == Start.AT
+                        ? step.withTimes(
+                                Collections.max(List.of(Duration.ZERO, step.at().plus(pause))), step.hold())
+                        : step)
                 .toList());
     }
 

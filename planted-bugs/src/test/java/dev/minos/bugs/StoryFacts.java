@@ -28,7 +28,7 @@ final class StoryFacts {
     private static final long ROUNDING_NANOS = 5_000_001;
     private static final String NODES = "(n\\d(?:(?:,| and) n\\d)*)";
     private static final String OPERATION =
-            "(?<node>n\\d)(?<leader>, the leader,)? (?<verb>acknowledges|rejects|gets|returns) (?<what>.*)";
+            "(?<node>n\\d)(?<leader>, the leader,)? (?<verb>acknowledges|rejects|is sent|returns) (?<what>.*)";
     private static final Map<String, String> FAULTS =
             Map.of("killed", "kill", "paused", "pause", "power", "unsync-drop");
 
@@ -146,7 +146,7 @@ final class StoryFacts {
 
     private void operation(long nanos, Matcher line) {
         String verb = line.group("verb");
-        String type = Map.of("gets", "info", "rejects", "fail").getOrDefault(verb, "ok");
+        String type = Map.of("is sent", "info", "rejects", "fail").getOrDefault(verb, "ok");
         Call call = calls.values().stream()
                 .filter(one -> is(one.response, "type", type) && one.node().equals(line.group("node")))
                 .filter(one -> nanos == (type.equals("info") ? one.from() : one.to()))

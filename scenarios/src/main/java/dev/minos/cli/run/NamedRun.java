@@ -61,7 +61,7 @@ final class NamedRun {
             boolean isMasked = used != null && !used.copy().equals(used.text());
             if (!isMasked && Files.isReadable(file) && Files.mismatch(file, run.system()) >= 0) {
                 terminal.println("system   " + file
-                        + " differs from the run's copy, which is used. To test your file, add --system "
+                        + " differs from the run's copy, which is used. To use it instead, add --system "
                         + ReplayLine.word(file));
             }
         }

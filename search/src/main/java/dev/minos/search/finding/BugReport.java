@@ -118,7 +118,8 @@ public record BugReport(LocatedFinding located, String system, String minos, Str
 
                     minos replay %s --times 3
 
-                %s The requests and the nodes' logs behind this report are in %s.
+                %s If the store is at another path, copy system.yaml, correct it, and add `--system FILE`.
+                The requests and the nodes' logs behind this report are in %s.
 
                 %s%s""".formatted(
                         escaped(store + ": " + FindingText.withConditions(finding.headline(), finding)),
@@ -139,6 +140,9 @@ public record BugReport(LocatedFinding located, String system, String minos, Str
                         description.isEmpty()
                                 ? ""
                                 : "\n## How the store was started and called (system.yaml)\n\n"
+                                        + (description.contains("***")
+                                                ? "Values that could be secrets are masked here, and the file has most of them.\n\n"
+                                                : "")
                                         + block(description.lines().toList()));
     }
 

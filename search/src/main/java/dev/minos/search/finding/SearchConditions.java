@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * finding's title names each of them until a replay without it has failed too.
  */
 final class SearchConditions {
-    static final String OTHER_JOBS = "beside other clusters";
+    static final String OTHER_JOBS = "while other clusters shared the machine";
     static final String SHORT_TIMEOUT = "with a shortened election timeout";
 
     private static final Set<String> TIMEOUTS = Set.of("election-timeout", "election-timeout-ms", "heartbeat-ms");

@@ -135,7 +135,7 @@ record ClusterLines(Timeline timeline, Symptom symptom) {
         }
         Topology then = timeline.topologyDuring(write.invokedNanos(), write.completedNanos());
         if (then.isDown(leader.node())) {
-            return "; it was down during that write";
+            return "; it was not running during that write";
         }
         return then.isCut(writer, leader.node()) ? "; it was cut off from " + writer + " during that write" : "";
     }

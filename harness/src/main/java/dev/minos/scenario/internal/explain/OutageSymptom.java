@@ -14,6 +14,7 @@ import dev.minos.scenario.internal.record.timeline.NodeSpan;
 import dev.minos.scenario.internal.record.timeline.Served;
 import dev.minos.scenario.internal.record.timeline.StatusSample;
 import dev.minos.scenario.internal.record.timeline.Timeline;
+import dev.minos.scenario.internal.record.timeline.Topology;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,7 +50,9 @@ final class OutageSymptom {
         boolean isStall = kind.category() == FailureKind.Category.STALL;
         Interval time = isStall ? stall(run) : sinceLastFault(run);
         History history = ViolationText.history(run);
-        Map<String, List<Integer>> failing = failing(history, time);
+        // The errors of a node that a fault keeps down say nothing about the store.
+        Topology left = run.timeline().topologyDuring(time.fromNanos(), time.toNanos());
+        Map<String, List<Integer>> failing = failing(history, time, left);
         List<Line> lines = new ArrayList<>();
         failing.entrySet().stream()
                 .limit(MOST_KINDS)
@@ -93,10 +96,12 @@ final class OutageSymptom {
     }
 
     /** Returns the rows of each kind of request that a node had been failing when this time ended. Writes come first. */
-    private static Map<String, List<Integer>> failing(History history, Interval time) {
+    private static Map<String, List<Integer>> failing(History history, Interval time, Topology left) {
         Map<List<String>, List<Integer>> inARow = new LinkedHashMap<>();
         for (int i = 0; i < history.size(); i++) {
-            if (time.covers(history.invokedNanos(i)) && time.covers(history.completedNanos(i))) {
+            if (time.covers(history.invokedNanos(i))
+                    && time.covers(history.completedNanos(i))
+                    && !left.isDown(String.valueOf(history.node(i)))) {
                 List<Integer> rows = inARow.computeIfAbsent(
                         List.of(NodeRow.kindOf(history, i), String.valueOf(history.node(i))), any -> new ArrayList<>());
                 rows.add(i);

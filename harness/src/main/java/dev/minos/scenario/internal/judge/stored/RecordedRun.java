@@ -46,7 +46,7 @@ public final class RecordedRun {
     public static final String WARNINGS = "warnings.txt";
 
     /** The verdict on a scenario that its suite has not begun. */
-    public static final String NOT_RUN = "Not run: the suite has not ended.";
+    public static final String NOT_RUN = "No verdict: the suite has not ended.";
 
     private final RunDirectory directory;
     private final boolean exists;
