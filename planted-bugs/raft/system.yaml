@@ -18,6 +18,7 @@ options:
   election-timeout: ['--election-timeout={value}']
   snapshot-every: ['--snapshot-every={value}']
 
+promises: {exactly-once: true}
 status: {get: /status, id: /id, leader: /leader, term: /term, commit: /commit, applied: /applied}
 
 requests:
@@ -31,9 +32,13 @@ requests:
     stale: {post: /stale-read, body: *key, answers: *found}
   write:
     post: /write
-    body: '{"key":{key|json},"value":{value|json}}'
+    body: '{"key":{key|json},"value":{value|json},"client":"{client-id}","sequence":{sequence}}'
     answers: &written
       - {status: 200, means: ok, version: /version}
+  append:
+    post: /write
+    body: '{"key":{key|json},"value":{value|json},"append":true,"client":"{client-id}","sequence":{sequence}}'
+    answers: *written
   delete: {post: /write, body: '{"key":{key|json},"value":null}', answers: *written}
   cas:
     post: /write

@@ -5,7 +5,7 @@ suites:
     description: A first look in a minute and a half. Five scenarios, with three read modes checked side by side.
     scenarios: [healthy, paused-leader, kill-leader, halves, isolated-leader]
   - name: standard
-    description: For CI, about 15 minutes. Partitions, kills, pauses, restarts, membership, snapshots, disk, link and overlapping faults, five more workloads, and transactions.
+    description: For CI, about 15 minutes. Partitions, kills, pauses, restarts, membership, snapshots, disk, link and overlapping faults, six more workloads, and transactions.
     scenarios:
       # On one cluster of three nodes.
       - healthy
@@ -47,6 +47,7 @@ suites:
       - lossy-links
       - set
       - watch
+      - retries
   - name: workloads
     description: Counters, sets, locks, watches and range scans under faults.
     scenarios: [counter, set, lock, watch, pages, lock-clocks]

@@ -8,7 +8,7 @@ import manners
 import mistakes
 import web
 from network import Address, Network, address, members
-from replica import Replica, Settings, log
+from replica import TABLE_MISTAKES, Replica, Settings, log
 from service import Service
 from storage import Storage
 
@@ -37,7 +37,7 @@ def options() -> argparse.Namespace:
     parser.add_argument("--members", required=True, type=addresses, metavar="ID=RAFT[/HTTP],...")
     parser.add_argument("--election-timeout", type=timeouts, default="150ms..300ms", metavar="MIN[..MAX]")
     parser.add_argument("--snapshot-every", type=int, default=1000, metavar="ENTRIES")
-    parser.add_argument("--mistake", choices=mistakes.names(), default=mistakes.NONE, metavar="NAME")
+    parser.add_argument("--mistake", choices=mistakes.names() + TABLE_MISTAKES, default=mistakes.NONE, metavar="NAME")
     parser.add_argument("--decisions", default=os.devnull, metavar="FILE")
     parser.add_argument("--followers", choices=manners.FOLLOWERS, default=manners.FORWARD)
     parser.add_argument("--status-page", choices=manners.STATUS_PAGES, default="leader")

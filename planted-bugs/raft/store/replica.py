@@ -5,13 +5,15 @@ from typing import Any, Callable, NamedTuple
 
 from mistakes import Mistake
 from network import Network
-from storage import Command, Data, Snapshot, Storage
+from storage import Clients, Command, Data, Snapshot, Storage
 
 Result = dict[str, Any]
 Reply = Callable[[Result], None]
 
 REFUSED: Result = {"outcome": "refused"}  # the command is in no log, and never will be
 UNKNOWN: Result = {"outcome": "unknown"}
+# These mistakes are no part of the measured benchmark, so ../mistakes.tsv does not list them.
+TABLE_MISTAKES = ["table-checked-at-proposal", "table-only-on-leader", "table-not-in-snapshot", "table-goes-back"]
 
 
 class Settings(NamedTuple):
@@ -42,6 +44,7 @@ class Replica:
         self.network = network
         self.mistake = mistake
         self.data: Data = dict(storage.snapshot.data)
+        self.clients: Clients = dict(storage.snapshot.clients)
         self.applied = storage.snapshot.last
         self.commit = mistake.choose("restart-applies-whole-log", self.applied, storage.last)
         self.waiting: dict[int, Reply] = {}  # by index; only a leader has any
@@ -58,9 +61,22 @@ class Replica:
         for _, command in self.storage.between(self.applied, self.commit):
             self.applied += 1
             if command:
-                result = self.execute(command)
+                result = self.execute_once(command)
                 if self.applied in self.waiting:
                     self.waiting.pop(self.applied)(result)
+
+    def recall(self, command: Command) -> Result | None:
+        """Returns the result of a command that has been applied. Nobody waits for that of an older one."""
+        sequence, result = self.clients.get(command.get("client", ""), (0, UNKNOWN))
+        return None if command.get("sequence", 1) > sequence else result if command["sequence"] == sequence else UNKNOWN
+
+    def execute_once(self, command: Command) -> Result:
+        recalled = self.mistake.choose("table-checked-at-proposal", self.recall(command), None)
+        result = recalled or self.execute(command)
+        records = self.mistake.choose("table-goes-back", recalled is None, True)
+        if "client" in command and records and self.mistake.choose("table-only-on-leader", True, bool(self.waiting)):
+            self.clients[command["client"]] = (command["sequence"], result)
+        return result
 
     def execute(self, command: Command) -> Result:
         key = command["key"]
@@ -69,18 +85,21 @@ class Replica:
         if command["value"] is None:
             self.data.pop(key, None)
         else:
-            self.data[key] = (command["value"], self.applied)
+            start = self.read(key).get("value", "") if "append" in command else None
+            self.data[key] = (command["value"] if start is None else start + command["value"], self.applied)
         return {"outcome": "ok", "version": self.applied}
 
     def snapshot_if_due(self, keep: int) -> None:
         storage = self.storage
         if storage.snapshot.last + self.settings.snapshot_every <= self.applied <= storage.last:
             log(f"taking a snapshot at index {self.applied}")
-            storage.save(Snapshot(self.applied, storage.term_at(self.applied), dict(self.data)), keep)
+            clients = self.mistake.choose("table-not-in-snapshot", dict(self.clients), {})
+            storage.save(Snapshot(self.applied, storage.term_at(self.applied), dict(self.data), clients), keep)
 
     def install(self, snapshot: Snapshot) -> None:
         if snapshot.last > self.commit:
             log(f"installing a snapshot at index {snapshot.last}")
             self.storage.save(snapshot, 0)
             self.data = self.mistake.choose("snapshot-merged", dict(snapshot.data), self.data | snapshot.data)
+            self.clients = dict(snapshot.clients)
             self.commit = self.applied = snapshot.last

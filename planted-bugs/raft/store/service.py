@@ -19,7 +19,10 @@ class Forwarded(NamedTuple):
 
 
 class Service:
-    """A command has a `key`. A write also has a `value`, which is None for a delete, and a CAS has `expected`."""
+    """A command has a `key`. A write also has a `value`, which is None for a delete, and a CAS has `expected`.
+
+    With `append`, the value is added to the key's. A write with a `client` and a `sequence` takes effect once.
+    """
 
     def __init__(self, replica: Replica, boot: str) -> None:
         self.replica = replica
@@ -57,6 +60,8 @@ class Service:
     def lead(self, command: Command, reply: Reply) -> None:
         if not self.consensus.leading:
             reply(REFUSED)
+        elif self.mistake.name == "table-checked-at-proposal" and (recalled := self.replica.recall(command)):
+            reply(recalled)
         elif "value" in command:
             self.accepted.append((command, reply))
         else:

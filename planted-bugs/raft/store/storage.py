@@ -9,12 +9,14 @@ from mistakes import Mistake
 Command = dict[str, Any]
 Entry = tuple[int, Command]  # with its term; the empty command does nothing
 Data = dict[str, tuple[str, int]]  # each key's value, and the index that wrote it
+Clients = dict[str, tuple[int, dict[str, Any]]]  # each client's last sequence number, and its result
 
 
 class Snapshot(NamedTuple):
     last: int
     term: int
     data: Data
+    clients: Clients
 
 
 def encode(*record: object) -> bytes:
@@ -47,7 +49,7 @@ class Storage:
         self.vote = ""
         self.base = self.base_term = 0
         self.entries: list[Entry] = []
-        self.snapshot = Snapshot(0, 0, {})
+        self.snapshot = Snapshot(0, 0, {}, {})
         self.synced = 0
         self.unwritten: list[bytes] = []
         self.dirty = self.vote_dirty = self.damaged = False

@@ -12,6 +12,8 @@ import java.util.Set;
  *   <li>{@code log} allows the workload of that name, and {@code log-only} skips all others.
  *   <li>{@code tolerates-N}, {@code loses-in-failover}, {@code loses-in-crash}, {@code loses-in-power-failure} and
  *       {@code min-ttl-MILLISECONDS} declare what {@code promises} does in a system file.
+ *   <li>{@code exactly-once-append} adds {@link Request.Append} to the {@link #IDEMPOTENT_WRITES}, and
+ *       {@code exactly-once-within-MILLISECONDS} says how long the store remembers them.
  *   <li>{@code max-value-BYTES} bounds the size of values.
  *   <li>{@code no-transactions-in-MODE} leaves a read mode out of the transaction workloads, and
  *       {@code LEVEL-transactions-in-MODE} states the isolation level of its transactions.

@@ -77,6 +77,19 @@ public interface Request {
         }
     }
 
+    /** Adds text to the end of the key's value, and creates the key if it is absent. */
+    record Append(String key, String value) implements Request {
+        @Override
+        public String f() {
+            return "append";
+        }
+
+        @Override
+        public Object argument() {
+            return value;
+        }
+    }
+
     /** Deletes the key, regardless of its current value. */
     record Delete(String key) implements Request {
         @Override

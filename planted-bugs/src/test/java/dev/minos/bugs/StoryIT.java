@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.minos.fault.internal.support.Commands;
 import dev.minos.scenario.internal.explain.Story;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.testing.Browser;
@@ -17,8 +16,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +26,6 @@ import org.openqa.selenium.WebElement;
 
 /** Runs the Raft store with planted bugs, and checks what Minos tells of their failures. */
 final class StoryIT {
-    private static final Path RAFT = Path.of("raft").toAbsolutePath();
 
     /** Elections are random, so a bug may escape a run. */
     private static final int ATTEMPTS = 4;
@@ -37,10 +33,11 @@ final class StoryIT {
     @TempDir
     private Path directory = Path.of("");
 
-    private String output = "";
+    private RaftStore store = new RaftStore(directory);
 
     @BeforeEach
     void requirePython() {
+        store = new RaftStore(directory);
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "the store needs /usr/bin/python3");
     }
 
@@ -48,7 +45,7 @@ final class StoryIT {
     @CsvSource({
         "lease-until-step-down, clock-back, reaches no majority",
         "vote-ignores-length, laggard, acknowledges k",
-        "restart-applies-whole-log, deposed-restart, acknowledges k|rejects k|gets k",
+        "restart-applies-whole-log, deposed-restart, acknowledges k|rejects k|is sent k",
         "snapshot-not-synced, follower-power, exits with code 1|logs a crash"
     })
     @TakesLong
@@ -61,14 +58,14 @@ final class StoryIT {
                 .flatMap(story -> story.lines().stream())
                 .toList();
 
-        assertTrue(lines.stream().anyMatch(line -> line.text().matches(".*(" + clue + ").*")), output);
+        assertTrue(lines.stream().anyMatch(line -> line.text().matches(".*(" + clue + ").*")), store.output());
         for (Story.Line line : lines) {
-            assertAll(line + " in\n" + output, () -> facts.check(line.nanos(), line.text()));
+            assertAll(line + " in\n" + store.output(), () -> facts.check(line.nanos(), line.text()));
 
             assertTrue(page.contains("<time>" + line.time() + "</time>"), line::toString);
         }
         Story.Line first = lines.get(0);
-        assertTrue(Printed.unwrapped(output).contains(first.time() + "  " + first.text()), output);
+        assertTrue(Printed.unwrapped(store.output()).contains(first.time() + "  " + first.text()), store.output());
         assertThrows(
                 AssertionError.class,
                 () -> facts.check(first.nanos(), first.text().replaceFirst("n\\d", "n9")));
@@ -78,21 +75,21 @@ final class StoryIT {
     @TakesLong
     void shrinkingWritesTheSummaryOfItsLastReproduction() throws Exception {
         Path run = failedRun("lease-until-step-down", "clock-back");
-        minos("shrink", run.toString(), "--trials", "2", "--times", "1");
+        store.minos("shrink", run.toString(), "--trials", "2", "--times", "1");
 
-        String written = Files.readString(Path.of(output.replaceFirst("(?s).*\nsummary +(\\S+).*", "$1")));
+        String written = Files.readString(Path.of(store.output().replaceFirst("(?s).*\nsummary +(\\S+).*", "$1")));
         assertTrue(written.contains("reaches no majority") && written.contains("minos replay . "), written);
     }
 
     @Test
     @TakesLong
     void thePageOfASearchTellsTheStoryOfItsFindingAndOpensTheLogs() throws Exception {
-        Path system = systemFile("none");
+        Path system = store.systemFile("none");
         Files.writeString(system, Files.readString(system).replace("post: /read", "post: /stale-read"));
         try (Browser browser = Browser.start()) {
             assertEquals(
                     1,
-                    minos(
+                    store.minos(
                             "search",
                             "--system",
                             system.toString(),
@@ -103,7 +100,7 @@ final class StoryIT {
                             "80s",
                             "--jobs",
                             "1"),
-                    output);
+                    store.output());
             Path search = directory.resolve("runs/latest").toRealPath();
 
             browser.open(search.resolve("report.html"));
@@ -111,10 +108,10 @@ final class StoryIT {
             browser.find("#finding-1 .story li:last-child > details > summary").click();
 
             assertTrue(
-                    Printed.unwrapped(output)
+                    Printed.unwrapped(store.output())
                             .contains(browser.find("#finding-1 .story details[open] bdi")
                                     .getText()),
-                    output);
+                    store.output());
             assertTrue(browser.find("#finding-1 .story details[open] > :last-child")
                     .isDisplayed());
             for (WebElement link : browser.all("#finding-1 a:not([href^='#'])")) {
@@ -126,43 +123,20 @@ final class StoryIT {
         }
     }
 
-    private Path systemFile(String mistake) throws IOException {
-        return Files.writeString(
-                directory.resolve("system.yaml"),
-                Files.readString(RAFT.resolve("system.yaml"))
-                        .replace("--mistake=none", "--mistake=" + mistake)
-                        .replace("{here}/planted-bugs/raft", RAFT.toString()));
-    }
-
     private Path failedRun(String mistake, String scenario) throws IOException, InterruptedException {
-        Path system = systemFile(mistake);
+        Path system = store.systemFile(mistake);
         int exit = 0;
         for (int seed = 1; seed <= ATTEMPTS && exit != 1; seed++) {
-            exit = minos(
+            exit = store.minos(
                     "run",
-                    RAFT.resolve("scenarios/" + scenario + ".yaml").toString(),
+                    RaftStore.HOME.resolve("scenarios/" + scenario + ".yaml").toString(),
                     "--system",
                     system.toString(),
                     "--seed",
                     String.valueOf(seed));
-            assumeFalse(output.contains("cannot be injected"), output);
+            assumeFalse(store.output().contains("cannot be injected"), store.output());
         }
-        assertEquals(1, exit, output);
+        assertEquals(1, exit, store.output());
         return directory.resolve("runs/latest").toRealPath();
-    }
-
-    private int minos(String... words) throws IOException, InterruptedException {
-        Path log = directory.resolve("output.txt");
-        List<String> command = new ArrayList<>(Bugs.minosCommand());
-        command.addAll(List.of(words));
-        command.addAll(List.of("--out", directory.resolve("runs").toString()));
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        boolean hasEnded = Commands.awaitOrStop(process, Duration.ofMinutes(10), Commands.PATIENCE);
-        output = Files.readString(log);
-        assertTrue(hasEnded, output);
-        return process.exitValue();
     }
 }

@@ -106,7 +106,7 @@ public final class Clusters implements Systems {
             warnings.accept("warning: " + text);
             found.add(text.replaceAll("\\s*\\R\\s*", " "));
         };
-        if (described.probe(null, warn, stopped)) {
+        if (described.probe(null, note -> {}, warn, stopped)) {
             preflight = null;
         }
         if (home.get() != null && !found.isEmpty()) {

@@ -59,4 +59,9 @@ public interface Driver {
 
     /** For one cluster, whose nodes need not run yet. */
     Connector connect(Nodes nodes);
+
+    /** Returns the names of the writes whose requests carry their {@link RequestNumbers}. */
+    default Set<String> repeatableWrites() {
+        return Set.of();
+    }
 }

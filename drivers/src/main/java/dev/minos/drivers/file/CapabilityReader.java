@@ -1,6 +1,7 @@
 package dev.minos.drivers.file;
 
 import dev.minos.drivers.driver.Driver;
+import dev.minos.drivers.driver.ExactlyOnce;
 import dev.minos.drivers.driver.Routing;
 import dev.minos.system.Capability;
 import dev.minos.system.internal.spi.Logs;
@@ -62,6 +63,7 @@ public final class CapabilityReader {
         if (PromiseReader.expiresByWallClock(file)) {
             capabilities.add(Capability.EXPIRES_BY_WALL_CLOCK);
         }
+        capabilities.addAll(ExactlyOnce.read(file, driver));
         PromiseReader.minTtl(file).map(TraitNames::minTtl).ifPresent(capabilities::add);
         PromiseReader.recoverWithin(file).map(TraitNames::recoverWithin).ifPresent(capabilities::add);
         StoreTraits traits = new StoreTraits(capabilities, promises, driver.transactionClaims(), maxValue(file));

@@ -1,5 +1,6 @@
 package dev.minos.drivers.file;
 
+import dev.minos.drivers.driver.ExactlyOnce;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.Promises.Hazard;
 import dev.minos.yaml.YamlMap;
@@ -34,7 +35,8 @@ public final class PromiseReader {
         if (!file.has(KEY)) {
             return new Promises(failsOver, Promises.A_MINORITY, Promises.DEFAULT.survives());
         }
-        YamlMap yaml = file.map(KEY).allowing(List.of(SERVES, TOLERATES, SURVIVES, EXPIRES, MIN_TTL, RECOVER_WITHIN));
+        YamlMap yaml = file.map(KEY)
+                .allowing(List.of(SERVES, TOLERATES, SURVIVES, EXPIRES, MIN_TTL, RECOVER_WITHIN, ExactlyOnce.KEY));
         String serves = yaml.has(SERVES) ? yaml.text(SERVES) : failsOver ? Promises.MAJORITY : LEADER;
         if (!WITH.contains(serves)) {
             throw yaml.mistake(SERVES, "There is no promise 'serves: " + serves + "'." + Suggestion.of(serves, WITH));

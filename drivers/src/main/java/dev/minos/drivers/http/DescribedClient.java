@@ -2,6 +2,7 @@ package dev.minos.drivers.http;
 
 import dev.minos.drivers.driver.DriverClient;
 import dev.minos.drivers.driver.Nodes;
+import dev.minos.drivers.driver.RequestNumbers;
 import dev.minos.drivers.driver.UnexplainedTally;
 import dev.minos.drivers.preflight.VersionedWrite;
 import dev.minos.system.Request;
@@ -55,8 +56,10 @@ public final class DescribedClient implements DriverClient {
 
     /** Null if the file does not describe the request. */
     private Transport.@Nullable Call call(Request request) {
-        RequestTemplate ask = ask(request instanceof VersionedWrite write ? write.cas() : request);
-        if (ask == null) {
+        Request plain = RequestNumbers.plain(request);
+        RequestTemplate ask = ask(request instanceof VersionedWrite write ? write.cas() : plain);
+        if (ask == null
+                || (request instanceof Request.Once && !requests.repeatable().contains(request.f()))) {
             return null;
         }
         if (request instanceof Request.Page page) {
@@ -74,7 +77,7 @@ public final class DescribedClient implements DriverClient {
         if (request instanceof Request.Cas cas && ask.uses(VersionedCas.VERSION)) {
             return new VersionedCas(requests, ask, prefix, transport).run(cas);
         }
-        return transport.call(request, ask, values(request), Transport.Success.AS_RULED);
+        return transport.call(request, ask, values(plain), Transport.Success.AS_RULED);
     }
 
     private @Nullable RequestTemplate ask(Request request) {
@@ -91,6 +94,7 @@ public final class DescribedClient implements DriverClient {
             return requests.changes().get(cas.expected() == null ? "create" : "cas");
         }
         boolean isStandard = request instanceof Request.Write
+                || request instanceof Request.Append
                 || request instanceof Request.Delete
                 || request instanceof Request.Acquire
                 || request instanceof Request.Release;
@@ -100,8 +104,8 @@ public final class DescribedClient implements DriverClient {
     private Map<String, String> values(Request request) {
         Map<String, String> values = new HashMap<>();
         values.put("key", prefix + request.key());
-        if (request instanceof Request.Write write) {
-            values.put("value", write.value());
+        if (request instanceof Request.Write || request instanceof Request.Append) {
+            values.put("value", String.valueOf(request.argument()));
         } else if (request instanceof Request.Cas cas) {
             values.put("value", cas.value());
             values.put("expected", Objects.requireNonNullElse(cas.expected(), ""));

@@ -6,9 +6,11 @@ import dev.minos.system.ReadMode;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +78,18 @@ public record HttpApi(@Nullable SSLContext tls, @Nullable Status status, Request
             changes = Collections.unmodifiableMap(new LinkedHashMap<>(changes));
             ranges = Map.copyOf(ranges);
             transactions = Map.copyOf(transactions);
+        }
+
+        /** Returns the changes that can be repeated. A cas by version would first read the effect of its earlier copy. */
+        Set<String> repeatable() {
+            Set<String> names = new HashSet<>(changes.keySet());
+            changes.forEach((name, ask) -> {
+                if (!ask.isRepeatable() || (name.equals("cas") && ask.uses(VersionedCas.VERSION))) {
+                    names.remove(name.equals("create") ? "cas" : name);
+                }
+            });
+            names.remove("create");
+            return names;
         }
     }
 }

@@ -84,6 +84,11 @@ public record HttpDriver(
     }
 
     @Override
+    public Set<String> repeatableWrites() {
+        return api.requests().repeatable();
+    }
+
+    @Override
     public boolean creates() {
         return api.requests().changes().containsKey("create");
     }

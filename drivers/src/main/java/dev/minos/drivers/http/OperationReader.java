@@ -20,8 +20,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads {@code requests} and {@code members}: which requests there are, and what each may and must contain. */
 public final class OperationReader {
-    public static final List<String> REQUESTS =
-            List.of("read", "write", "delete", "cas", "create", "range", "acquire", "release", "watch", "transaction");
+    public static final List<String> REQUESTS = List.of(
+            "read",
+            "write",
+            "append",
+            "delete",
+            "cas",
+            "create",
+            "range",
+            "acquire",
+            "release",
+            "watch",
+            "transaction");
     public static final List<String> MEMBERS = List.of("list", "name", "remove", "add");
     public static final List<String> PARTS =
             List.of("read", "read-list", "write", "append", "add", "unchanged", "absent");
@@ -68,6 +78,9 @@ public final class OperationReader {
     private Map<String, RequestTemplate> changes(RequestTemplate strongestRead) {
         Map<String, RequestTemplate> changes = new LinkedHashMap<>();
         changes.put("write", change("write", "key", "value"));
+        if (requests.has("append")) {
+            changes.put("append", change("append", "key", "value"));
+        }
         if (requests.has("delete")) {
             changes.put("delete", change("delete", "key"));
         }

@@ -10,6 +10,7 @@ import static dev.minos.drivers.driver.Fields.where;
 import static dev.minos.drivers.driver.Fields.word;
 
 import dev.minos.drivers.driver.NodeShape;
+import dev.minos.drivers.driver.RequestNumbers;
 import dev.minos.drivers.driver.Template;
 import dev.minos.yaml.YamlMap;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ public final class RequestReader {
      * @param names the placeholders that it may use
      */
     static RequestTemplate operation(YamlMap yaml, List<String> names, List<ResponseRule> errors) {
-        return ask(yaml, concat(names, List.of(RequestTemplate.ID)), errors, true);
+        return ask(yaml, concat(names, RequestNumbers.NAMES), errors, true);
     }
 
     /** Reads a request of the testbed's own, for which any 2xx is a success unless it has rules. */

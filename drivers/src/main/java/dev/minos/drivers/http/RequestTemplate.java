@@ -1,17 +1,15 @@
 package dev.minos.drivers.http;
 
 import dev.minos.drivers.driver.HttpExchange;
+import dev.minos.drivers.driver.RequestNumbers;
 import dev.minos.drivers.driver.Template;
 import dev.minos.drivers.preflight.Excerpt;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.hc.core5.http.ClassicHttpRequest;
@@ -41,12 +39,6 @@ public record RequestTemplate(
     private static final Pattern SECRET_HEADER =
             Pattern.compile("auth|token|secret|password|cookie|api-?key", Pattern.CASE_INSENSITIVE);
 
-    static final String ID = "request-id";
-
-    /** Independent of the seed, as an external cluster remembers earlier runs. A double holds such a number exactly. */
-    private static final AtomicLong LAST_ID =
-            new AtomicLong(ThreadLocalRandom.current().nextLong(1L << 52));
-
     public RequestTemplate {
         headers = Map.copyOf(headers);
         answers = List.copyOf(answers);
@@ -57,11 +49,9 @@ public record RequestTemplate(
         return new RequestTemplate(method, path, headers, body, answers, location, before, newItems, newParts);
     }
 
-    /** A mutable copy of the values, with a new {@code {request-id}}. */
-    static Map<String, String> withNewId(Map<String, String> values) {
-        Map<String, String> all = new HashMap<>(values);
-        all.putIfAbsent(ID, Long.toString(LAST_ID.incrementAndGet()));
-        return all;
+    /** Returns whether this is a single request that the store can recognize if it is repeated. */
+    boolean isRepeatable() {
+        return before == null && RequestNumbers.identify(names()::contains);
     }
 
     RequestTemplate withoutBefore() {

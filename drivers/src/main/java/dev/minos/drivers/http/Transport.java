@@ -2,6 +2,7 @@ package dev.minos.drivers.http;
 
 import dev.minos.drivers.driver.HttpExchange;
 import dev.minos.drivers.driver.Nodes;
+import dev.minos.drivers.driver.RequestNumbers;
 import dev.minos.drivers.driver.UnexplainedTally;
 import dev.minos.drivers.preflight.Excerpt;
 import dev.minos.drivers.preflight.Exchange;
@@ -31,6 +32,7 @@ final class Transport implements AutoCloseable {
     private final String home;
     private final Duration timeout;
     private final Map<InetSocketAddress, HttpExchange> exchanges = new HashMap<>();
+    private final RequestNumbers numbers = new RequestNumbers();
     private @Nullable UnexplainedTally unexplained;
     private BiFunction<String, Integer, InetSocketAddress> resolver = InetSocketAddress::new;
     private Predicate<String> isRunning = node -> true;
@@ -102,7 +104,7 @@ final class Transport implements AutoCloseable {
     }
 
     Call call(Request request, RequestTemplate ask, Map<String, String> values, Success success) {
-        Map<String, String> all = RequestTemplate.withNewId(values);
+        Map<String, String> all = new HashMap<>(values);
         if (ask.before() != null) {
             Call first =
                     call(new Query("before " + request.f(), request.key()), ask.before(), values, Success.AS_RULED);
@@ -113,7 +115,13 @@ final class Transport implements AutoCloseable {
             all.put("before", value);
         }
         InetSocketAddress target = Objects.requireNonNull(nodes.get(home), home);
-        return send(request, new Hop(ask, all, target, ask.path().fill(all)), success);
+        all.putAll(numbers.next(request));
+        Call call = send(
+                RequestNumbers.plain(request),
+                new Hop(ask, all, target, ask.path().fill(all)),
+                success);
+        numbers.ended(request, call.reply());
+        return call;
     }
 
     /** Returns a call as the preflight shows it. */

@@ -34,8 +34,8 @@ public record Bodies(Notation notation) {
             return body;
         }
         body.set("key", notation.key(request.key()));
-        if (request instanceof Request.Write write) {
-            body.set("value", notation.value(write.value()));
+        if (request instanceof Request.Write || request instanceof Request.Append) {
+            body.set("value", notation.value(String.valueOf(request.argument())));
         } else if (request instanceof Logs.Send send) {
             body.put("msg", send.message());
         } else if (request instanceof Request.Cas cas) {

@@ -4,6 +4,7 @@ import dev.minos.fault.RaftControl;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
 import dev.minos.system.internal.spi.Logs;
+import dev.minos.system.internal.spi.TraitNames;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.locks.LockSupport;
@@ -29,6 +30,9 @@ public final class Preflight {
     /** Receives the progress of a preflight. */
     public interface Listener {
         default void exchanged(Exchange exchange) {}
+
+        /** Something that the store has done as promised; one line. */
+        default void noted(String text) {}
 
         /** Something that may be a mistake in the file but does not stop the run; several lines. */
         void warned(String text);
@@ -98,6 +102,9 @@ public final class Preflight {
         Observer observer = new ReadWriteCheck(session).run();
         for (String mode : target.writeModes()) {
             session.require(new WriteModeCheck(session, observer, mode)::attempt);
+        }
+        if (target.has(TraitNames.EXACTLY_ONCE)) {
+            new RepeatCheck(session, observer, target.has(TraitNames.exactlyOnce("append"))).run();
         }
         if (target.has(Capability.DELETE)) {
             new DeleteCheck(session, observer).run();

@@ -17,7 +17,11 @@ public interface Probeable {
     /**
      * Runs the preflight for a command that only prints. Exchanges are formatted only if {@code exchanges} is not null.
      */
-    default boolean probe(@Nullable Consumer<String> exchanges, Consumer<String> warnings, BooleanSupplier stopped)
+    default boolean probe(
+            @Nullable Consumer<String> exchanges,
+            Consumer<String> notes,
+            Consumer<String> warnings,
+            BooleanSupplier stopped)
             throws IOException {
         Preflight.Listener listener = new Preflight.Listener() {
             @Override
@@ -25,6 +29,11 @@ public interface Probeable {
                 if (exchanges != null) {
                     exchanges.accept(exchange.text());
                 }
+            }
+
+            @Override
+            public void noted(String text) {
+                notes.accept(text);
             }
 
             @Override

@@ -106,7 +106,11 @@ final class Session {
         if (target.isAborted()) {
             throw new CancellationException();
         }
-        if (request instanceof Request.Write || request instanceof WriteModes.Write || request instanceof Request.Cas) {
+        if (request instanceof Request.Write
+                || request instanceof WriteModes.Write
+                || request instanceof Request.Cas
+                || request instanceof Request.Append
+                || request instanceof Request.Once) {
             written.add(request.key());
         } else if (request instanceof Transaction && request.changes()) {
             written.addAll(request.keys());
@@ -221,6 +225,10 @@ final class Session {
     /** For an exchange that did not go through {@link #send}. */
     void report(Exchange exchange) {
         listener.exchanged(exchange);
+    }
+
+    void note(String text) {
+        listener.noted(text);
     }
 
     void warn(Finding finding) {

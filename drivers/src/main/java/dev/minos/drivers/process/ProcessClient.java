@@ -2,6 +2,7 @@ package dev.minos.drivers.process;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.drivers.driver.DriverClient;
+import dev.minos.drivers.driver.RequestNumbers;
 import dev.minos.drivers.driver.UnexplainedTally;
 import dev.minos.drivers.message.Bodies;
 import dev.minos.drivers.message.ErrorCode;
@@ -11,6 +12,7 @@ import dev.minos.history.Outcome;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,7 @@ final class ProcessClient implements DriverClient {
     private final String node;
     private final Duration timeout;
     private final UnexplainedTally unexplained;
+    private final RequestNumbers numbers = new RequestNumbers();
     private @Nullable ProcessSession session;
 
     ProcessClient(
@@ -41,10 +44,19 @@ final class ProcessClient implements DriverClient {
 
     @Override
     public Completion attempt(Request request) {
+        Completion completion = driver.numbersRequests()
+                ? attempt(RequestNumbers.plain(request), numbers.next(request))
+                : attempt(request, Map.of());
+        numbers.ended(request, completion.reply());
+        return completion;
+    }
+
+    private Completion attempt(Request request, Map<String, String> fields) {
         ObjectNode body = driver.accepts(request) ? bodies.of(request) : null;
         if (body == null) {
             return Completion.unsupported(request, node);
         }
+        fields.forEach((name, number) -> body.put(name.replace('-', '_'), Long.parseLong(number)));
         if (request.mode() != null) {
             body.put("mode", request.mode());
         }

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * A store whose client is a program of the user.
  *
  * @param isShared whether one process serves many clients
+ * @param numbersRequests whether requests carry their {@link RequestNumbers}
  * @param supports the words under {@code client.supports}
  * @param location file and line of the command
  */
@@ -34,6 +35,7 @@ record ProcessDriver(
         Setup.Command setup,
         Map<String, Template> environment,
         boolean isShared,
+        boolean numbersRequests,
         Set<String> supports,
         List<ReadMode> modes,
         Routing routing,
@@ -54,6 +56,13 @@ record ProcessDriver(
         return supports.stream()
                 .filter(CAPABILITIES::containsKey)
                 .map(CAPABILITIES::get)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    @Override
+    public Set<String> repeatableWrites() {
+        return Stream.of("write", "append", "cas", "delete")
+                .filter(f -> f.equals("write") || supports.contains(f))
                 .collect(Collectors.toUnmodifiableSet());
     }
 

@@ -2,6 +2,7 @@ package dev.minos.drivers.process;
 
 import dev.minos.drivers.driver.Driver;
 import dev.minos.drivers.driver.DriverKind;
+import dev.minos.drivers.driver.ExactlyOnce;
 import dev.minos.drivers.driver.Fields;
 import dev.minos.drivers.driver.ModeReader;
 import dev.minos.drivers.driver.NodeShape;
@@ -17,7 +18,7 @@ import java.util.Set;
 /** {@code driver: process}. */
 public final class ProcessKind {
     private static final List<String> OPTIONAL =
-            List.of("cas", "delete", "txn", "log", "log-only", "status", "leader", "members");
+            List.of("append", "cas", "delete", "txn", "log", "log-only", "status", "leader", "members");
 
     public static final DriverKind KIND = new DriverKind(
             "process",
@@ -38,6 +39,7 @@ public final class ProcessKind {
                         file.has("setup") ? command(file, "setup", names) : List.of(), file.location("setup")),
                 Fields.named(client, "environment", name -> Fields.template(client.map("environment"), name, names)),
                 client.truth("shared"),
+                ExactlyOnce.isPromised(file),
                 supports(client),
                 modes(client),
                 client.has("modes") ? Routing.read(client.map("modes")) : Routing.NONE,

@@ -4,6 +4,7 @@ import dev.minos.drivers.driver.Fields;
 import dev.minos.drivers.driver.Template;
 import dev.minos.yaml.YamlMap;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,8 +17,9 @@ import java.util.stream.Collectors;
  * filled, so that no key or value can add an argument.
  *
  * @param location file and line
+ * @param given the values of the placeholders that are already known
  */
-record Commands(List<Line> lines, String location) {
+record Commands(List<Line> lines, String location, Map<String, String> given) {
     private static final Pattern WORD = Pattern.compile("\\G\\s*(?:\"([^\"]*)\"|'([^']*)'|([^\\s\"']\\S*))(?=\\s|$)");
 
     Commands {
@@ -62,7 +64,7 @@ record Commands(List<Line> lines, String location) {
         for (String text : yaml.has(key) ? yaml.texts(key) : List.<String>of()) {
             lines.add(line(yaml, key, lines.size(), text.strip(), names));
         }
-        Commands commands = new Commands(lines, yaml.location(key));
+        Commands commands = new Commands(lines, yaml.location(key), Map.of());
         String blocks = lines.stream()
                 .map(Line::name)
                 .filter(List.of("WATCH", "MULTI", "EXEC")::contains)
@@ -138,7 +140,13 @@ record Commands(List<Line> lines, String location) {
                 .lastIndexOf(true);
     }
 
+    Commands with(Map<String, String> values) {
+        return new Commands(lines, location, values);
+    }
+
     List<RedisCommand> fill(Map<String, String> values) {
-        return lines.stream().map(line -> line.fill(values)).toList();
+        Map<String, String> all = new HashMap<>(given);
+        all.putAll(values);
+        return lines.stream().map(line -> line.fill(all)).toList();
     }
 }

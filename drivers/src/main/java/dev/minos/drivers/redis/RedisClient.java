@@ -1,6 +1,7 @@
 package dev.minos.drivers.redis;
 
 import dev.minos.drivers.driver.DriverClient;
+import dev.minos.drivers.driver.RequestNumbers;
 import dev.minos.drivers.driver.UnexplainedTally;
 import dev.minos.drivers.preflight.Exchange;
 import dev.minos.system.Reply;
@@ -15,17 +16,32 @@ import org.jspecify.annotations.Nullable;
  * server's view of the cluster, and stays with a primary that has been cut off for as long as that one serves.
  */
 record RedisClient(
-        RedisDriver driver, Links links, String prefix, String node, Duration timeout, UnexplainedTally unexplained)
+        RedisDriver driver,
+        Links links,
+        String prefix,
+        String node,
+        Duration timeout,
+        UnexplainedTally unexplained,
+        RequestNumbers numbers)
         implements DriverClient {
     /** Nodes that disagree about a slot redirect in a circle. */
     private static final int MAX_REDIRECTS = 5;
 
     @Override
     public Completion attempt(Request request) {
-        Commands commands = driver.requests().of(request);
-        if (commands == null) {
+        Request plain = RequestNumbers.plain(request);
+        Commands commands = driver.requests().of(plain);
+        if (commands == null
+                || (request instanceof Request.Once
+                        && !driver.repeatableWrites().contains(request.f()))) {
             return Completion.unsupported(request, node);
         }
+        Completion completion = attempt(plain, commands.with(numbers.next(request)));
+        numbers.ended(request, completion.reply());
+        return completion;
+    }
+
+    private Completion attempt(Request request, Commands commands) {
         long deadline = System.nanoTime() + timeout.toNanos();
         String server = node;
         RedisRedirect redirect = null;

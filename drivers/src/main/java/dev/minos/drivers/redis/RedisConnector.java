@@ -4,6 +4,7 @@ import dev.minos.drivers.driver.Connector;
 import dev.minos.drivers.driver.DriverClient;
 import dev.minos.drivers.driver.Nodes;
 import dev.minos.drivers.driver.PrimaryClient;
+import dev.minos.drivers.driver.RequestNumbers;
 import dev.minos.drivers.driver.UnexplainedTally;
 import dev.minos.drivers.preflight.DescriptionMismatchException;
 import dev.minos.system.NodeStatus;
@@ -41,8 +42,8 @@ final class RedisConnector implements Connector {
     @Override
     public DriverClient client(String node, Duration timeout, UnexplainedTally unexplained) {
         Links links = new Links(driver, nodes);
-        Function<String, DriverClient> open =
-                server -> new RedisClient(driver, links, nodes.keyPrefix(), server, timeout, unexplained);
+        Function<String, DriverClient> open = server ->
+                new RedisClient(driver, links, nodes.keyPrefix(), server, timeout, unexplained, new RequestNumbers());
         return driver.hasPrimary()
                 ? new PrimaryClient(driver.requests().routing(), node, timeout, new RedisPrimary(links, node), open)
                 : open.apply(node);

@@ -88,6 +88,11 @@ record RedisDriver(
     }
 
     @Override
+    public Set<String> repeatableWrites() {
+        return requests.repeatable();
+    }
+
+    @Override
     public boolean creates() {
         return requests.create() != null;
     }

@@ -23,8 +23,8 @@ record RedisOperations(Conversation conversation, Commands commands, String pref
         if (request instanceof Request.Read) {
             return Reply.ok(value(response("key", Map.of("key", key))), -1, node);
         }
-        if (request instanceof Request.Write write) {
-            Object response = response("value", Map.of("key", key, "value", write.value()));
+        if (request instanceof Request.Write || request instanceof Request.Append) {
+            Object response = response("value", Map.of("key", key, "value", String.valueOf(request.argument())));
             if (response == null) {
                 // That is how SET says that a condition did not hold.
                 throw Conversation.unexpected(null, "OK or a number");

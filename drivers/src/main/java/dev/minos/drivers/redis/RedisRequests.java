@@ -2,6 +2,7 @@ package dev.minos.drivers.redis;
 
 import dev.minos.drivers.driver.Fields;
 import dev.minos.drivers.driver.ModeReader;
+import dev.minos.drivers.driver.RequestNumbers;
 import dev.minos.drivers.driver.Routing;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
@@ -24,18 +25,27 @@ import org.jspecify.annotations.Nullable;
  */
 record RedisRequests(List<ReadMode> modes, Map<String, Commands> reads, Routing routing, Map<String, Commands> others) {
     static final List<String> KEYS =
-            List.of("read", "write", "delete", "cas", "create", "range", "acquire", "release", "transaction");
+            List.of("read", "write", "append", "delete", "cas", "create", "range", "acquire", "release", "transaction");
 
     private static final String COMMANDS = "commands";
     /** The placeholders that each request must use. */
     private static final Map<String, List<String>> PLACEHOLDERS = Map.of(
-            "write", List.of("key", "value"),
-            "delete", List.of("key"),
-            "cas", List.of("key", "value", "expected"),
-            "create", List.of("key", "value"),
-            "range", List.of("prefix"),
-            "acquire", List.of("key", "value", "ttl-ms"),
-            "release", List.of("key", "version"));
+            "write",
+            List.of("key", "value"),
+            "append",
+            List.of("key", "value"),
+            "delete",
+            List.of("key"),
+            "cas",
+            List.of("key", "value", "expected"),
+            "create",
+            List.of("key", "value"),
+            "range",
+            List.of("prefix"),
+            "acquire",
+            List.of("key", "value", "ttl-ms"),
+            "release",
+            List.of("key", "version"));
 
     private static final Map<String, Capability> CAPABILITIES = Map.of(
             "delete", Capability.DELETE,
@@ -91,7 +101,7 @@ record RedisRequests(List<ReadMode> modes, Map<String, Commands> reads, Routing 
         if (yaml.texts(COMMANDS).isEmpty()) {
             throw yaml.mistake(COMMANDS, "'commands' is empty.");
         }
-        Commands commands = Commands.read(yaml, COMMANDS, names);
+        Commands commands = Commands.read(yaml, COMMANDS, Fields.concat(names, RequestNumbers.NAMES));
         for (String name : names) {
             if (commands.uses(name)) {
                 continue;
@@ -119,6 +129,18 @@ record RedisRequests(List<ReadMode> modes, Map<String, Commands> reads, Routing 
         return capabilities;
     }
 
+    /** Returns the writes that can be repeated. A cas under WATCH would first read the effect of its earlier copy. */
+    Set<String> repeatable() {
+        Set<String> names = new HashSet<>(others.keySet());
+        others.forEach((name, commands) -> {
+            if (!RequestNumbers.identify(commands::uses) || commands.readsUnderWatch()) {
+                names.remove(name.equals("create") ? "cas" : name);
+            }
+        });
+        names.remove("create");
+        return names;
+    }
+
     /** Null if the file does not describe the request. */
     @Nullable
     Commands of(Request request) {
@@ -139,6 +161,7 @@ record RedisRequests(List<ReadMode> modes, Map<String, Commands> reads, Routing 
             return others.get("range");
         }
         boolean isStandard = request instanceof Request.Write
+                || request instanceof Request.Append
                 || request instanceof Request.Delete
                 || request instanceof Request.Cas
                 || request instanceof Request.Acquire

@@ -99,6 +99,27 @@ final class ProcessClientTest {
         return new ProcessConnector(driver("command: [sh, '" + file + "']\nsupports: [leader]"), nodes, initPatience);
     }
 
+    @Test
+    void theCopiesOfAWriteHaveTheSameNumbersAsFields() throws IOException {
+        Path file = Files.writeString(directory.resolve("client.sh"), SCRIPT);
+        Endpoints nodes = new Endpoints(Map.of("n1", new InetSocketAddress("127.0.0.1", 1)), "client", "");
+        String yaml = "promises: {exactly-once: 1m}\nclient: {command: [sh, '" + file + "'], supports: [append]}";
+        NodeShape shape = new NodeShape(ProcessKind.KIND.ports(), Endpoints.placeholders("client"));
+        ProcessDriver driver = (ProcessDriver) ProcessKind.KIND.read(YamlMap.parse("mine.yaml", yaml), shape);
+        Request append = new Request.Once(new Request.Append("crash", "v"), "c:7");
+
+        try (ProcessConnector connector = new ProcessConnector(driver, nodes, LONG);
+                ProcessClient client = connector.client("n1", LONG, tally)) {
+            String sent = client.exchange(append).sent();
+            assertTrue(
+                    sent.contains("\"type\":\"append\"")
+                            && sent.contains("\"sequence\":7")
+                            && sent.contains("\"client_id\":"),
+                    sent);
+            assertEquals(sent, client.exchange(append).sent());
+        }
+    }
+
     private ProcessConnector shared(String argument) throws IOException {
         Path file = Files.writeString(directory.resolve("client.sh"), SHARED);
         Endpoints nodes = new Endpoints(

@@ -3,7 +3,6 @@ package dev.minos.bugs.planted;
 import dev.minos.bugs.Hunt;
 import dev.minos.bugs.Place;
 import dev.minos.bugs.PlantedBug;
-import dev.minos.bugs.client.Twice;
 
 /** Applies a retried write again. */
 public final class AppliedTwice extends PlantedBug {
@@ -12,6 +11,6 @@ public final class AppliedTwice extends PlantedBug {
                 "A write that is retried with the same Idempotency-Key is applied again",
                 Place.of("dev.minos.kv.store.state.Sessions", "recall", 3),
                 Flaws.ReturnsNull.class,
-                Hunt.by("healthy").asking(new Twice()));
+                Hunt.by("retries").showing("applied-twice"));
     }
 }

@@ -4,7 +4,6 @@ import dev.minos.bugs.Hunt;
 import dev.minos.bugs.Place;
 import dev.minos.bugs.PlantedBug;
 import dev.minos.bugs.StoreFiles;
-import dev.minos.bugs.client.Twice;
 import java.nio.file.Path;
 import net.bytebuddy.asm.Advice;
 
@@ -14,7 +13,7 @@ public final class SessionsNotInSnapshot extends PlantedBug {
         super(
                 "A snapshot omits the record of applied writes, so a late retry is applied again",
                 Place.of("dev.minos.kv.raft.storage.LiveStore", "copy", 2),
-                Hunt.by("catching-up.yaml").within(5).asking(new Twice()).orAnyFailure());
+                Hunt.by("repeated-after-snapshot.yaml").within(5).orAnyFailure());
     }
 
     @Advice.OnMethodExit

@@ -185,7 +185,7 @@ public final class ProbeCommand implements Callable<Integer> {
         console.show("sending requests");
         boolean isComplete = ForwardingSystem.find(system, Probeable.class)
                 .orElseThrow()
-                .probe(transcript::exchanged, transcript::warned, () -> false);
+                .probe(transcript::exchanged, console::say, transcript::warned, () -> false);
         requireNoCrash(system, directory);
         if (!isComplete) {
             throw new IOException(String.valueOf(system.loss()));

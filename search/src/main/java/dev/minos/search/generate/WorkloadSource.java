@@ -29,8 +29,8 @@ public interface WorkloadSource {
     static Map<String, WorkloadSource> builtIn(Function<String, Optional<Scenario>> catalogue) {
         Map<String, WorkloadSource> all = new LinkedHashMap<>();
         all.put(REGISTERS, Workloads::registers);
-        for (String name :
-                List.of("list-append", "rw-register", "bank", "counter", "set", "lock", WATCH, "pages", LOG)) {
+        for (String name : List.of(
+                "list-append", "rw-register", "bank", "counter", "set", "lock", WATCH, "pages", "retries", LOG)) {
             all.put(
                     name,
                     (nodes, failover, choices) ->

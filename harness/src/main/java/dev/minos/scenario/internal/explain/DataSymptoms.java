@@ -52,6 +52,9 @@ final class DataSymptoms {
         if (anomaly == null) {
             return Symptom.undated(kind.description(), run.verdict().sentence());
         }
+        if (RepeatSymptom.TITLES.containsKey(anomaly.name())) {
+            return RepeatSymptom.of(run, anomaly);
+        }
         List<Integer> indexes = new ArrayList<>(anomaly.operations());
         indexes.removeIf(index ->
                 mode.violations().stream().anyMatch(one -> one.roleTypes().get(index) == Counterexample.Role.SETUP));
@@ -73,7 +76,7 @@ final class DataSymptoms {
                     ? "a rejected write takes effect"
                     : "a read" + inMode + " returns a value that was not written";
         }
-        if (!mode.subject().linearizability()) {
+        if (!mode.subject().linearizability() && mode.violations().isEmpty()) {
             return "the guarantee '" + mode.mode() + "' is violated (" + AnomalyKind.family(anomaly.name()) + ")";
         }
         return switch (anomaly.name()) {

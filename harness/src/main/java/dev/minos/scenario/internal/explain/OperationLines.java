@@ -35,7 +35,7 @@ record OperationLines(Timeline timeline, String usualMode) {
         String subject = node + (leads(node, operation) ? ", the leader, " : " ");
         if (operation.outcome() == Outcome.INFO) {
             return new Line(
-                    operation.invokedNanos(), subject + "gets " + what(operation) + ", whose outcome stays unknown");
+                    operation.invokedNanos(), subject + "is sent " + what(operation) + ", whose outcome stays unknown");
         }
         boolean lacksMajority = operation.outcome() == Outcome.OK
                 && timeline.topologyDuring(operation.invokedNanos(), operation.completedNanos())
@@ -71,10 +71,11 @@ record OperationLines(Timeline timeline, String usualMode) {
         return operation.outcome() == Outcome.OK && !isRead(operation);
     }
 
-    private static String what(Operation operation) {
+    static String what(Operation operation) {
         String key = operation.key() == null ? "" : Phrases.key(operation.key());
         return switch (key.isEmpty() ? "" : operation.f()) {
             case Operation.WRITE -> key + " = " + value(operation.argument());
+            case "append" -> key + " += " + value(operation.argument());
             case Operation.CAS ->
                 key + " = " + value(operation.argument()) + " in place of " + value(operation.expected());
             default ->

@@ -24,6 +24,11 @@ public final class TraitNames {
     private static final String MIN_TTL = "min-ttl-";
     private static final String RECOVER_WITHIN = "recover-within-";
 
+    private static final String REMEMBERS = "exactly-once-within-";
+
+    /** The name of a store that applies some kinds of write once, however often they are sent. */
+    public static final Capability EXACTLY_ONCE = new Capability("exactly-once");
+
     private TraitNames() {}
 
     /** Of several limits the lowest counts. A name that stands for no trait stays a capability. */
@@ -106,6 +111,21 @@ public final class TraitNames {
     /** Returns the longest outage that these names allow, or null if they declare none. */
     public static @Nullable Duration recoverWithin(Set<Capability> declared) {
         return longest(declared, RECOVER_WITHIN);
+    }
+
+    /** Returns the name of a store that applies this kind of write once. It stays among the capabilities. */
+    public static Capability exactlyOnce(String f) {
+        return new Capability(EXACTLY_ONCE.name() + "-" + f);
+    }
+
+    /** Returns the name of a store that recognizes a repeated write for only so long. It stays among the capabilities. */
+    public static Capability remembers(Duration time) {
+        return new Capability(REMEMBERS + time.toMillis());
+    }
+
+    /** Returns how long a repeated write is recognized, or null if these names declare no limit. */
+    public static @Nullable Duration remembers(Set<Capability> declared) {
+        return longest(declared, REMEMBERS);
     }
 
     private static @Nullable Duration longest(Set<Capability> declared, String prefix) {

@@ -18,6 +18,7 @@ import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.internal.describe.promise.ReadsPromise;
 import dev.minos.scenario.internal.describe.state.CounterState;
 import dev.minos.scenario.internal.describe.workload.access.InitialValues;
+import dev.minos.scenario.internal.describe.workload.access.Retries;
 import dev.minos.system.Capability;
 import dev.minos.system.internal.spi.Range;
 import dev.minos.yaml.YamlMap;
@@ -91,7 +92,7 @@ public final class CounterWorkload implements WorkloadProvider, Range.Declared {
     }
 
     static boolean repeatsWrites(WorkloadRun run) {
-        return run.system().capabilities().contains(Capability.IDEMPOTENT_WRITES);
+        return Retries.repeats(run, Operation.CAS);
     }
 
     private static CheckResult check(History history, CheckContext context) {

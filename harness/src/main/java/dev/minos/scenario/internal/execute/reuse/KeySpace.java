@@ -97,6 +97,9 @@ record KeySpace(int number, boolean isNumeric) {
         if (request instanceof Request.Write write) {
             return new Request.Write(key, write.value());
         }
+        if (request instanceof Request.Append append) {
+            return new Request.Append(key, append.value());
+        }
         if (request instanceof WriteModes.Write write) {
             return new WriteModes.Write(key, write.value(), write.writeMode());
         }

@@ -8,6 +8,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
 import dev.minos.scenario.internal.describe.Plural;
+import dev.minos.scenario.internal.describe.state.Copy;
 import dev.minos.system.internal.spi.Sends;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -30,7 +31,8 @@ public final class FurtherSends {
     private FurtherSends() {}
 
     static CheckResult noted(CheckResult check, History history) {
-        if (check.anomalies().isEmpty()) {
+        if (check.anomalies().isEmpty() || !Copy.in(history).isEmpty()) {
+            // A workload that records its copies sends them on purpose.
             return check;
         }
         Set<Integer> indexes = Set.copyOf(check.anomalies().get(0).operations());

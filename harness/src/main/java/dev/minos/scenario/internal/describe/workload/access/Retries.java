@@ -1,14 +1,19 @@
 package dev.minos.scenario.internal.describe.workload.access;
 
+import dev.minos.checker.internal.model.AppendModel;
+import dev.minos.fault.Need;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.system.Capability;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
+import dev.minos.system.internal.spi.TraitNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -22,25 +27,28 @@ import org.jspecify.annotations.Nullable;
  * definite failure of a later one says nothing of the lost one. Once clients shall stop it goes on for {@value
  * #GRACE_SECONDS} s more, because the outcomes that are known last are those of writes that faults have held up.
  *
- * <p>Without {@link Capability#IDEMPOTENT_WRITES} a write is sent again only after a definite failure, and to each node
- * once at most. An indeterminate one stays so: it takes effect once or not at all.
+ * <p>A write that the store does not apply {@linkplain #repeats exactly once} is sent again only after a definite failure,
+ * and to each node once at most. An indeterminate one stays so: it takes effect once or not at all.
  */
 public final class Retries {
     private static final long GRACE_SECONDS = 4;
     private static final Duration BETWEEN = Duration.ofMillis(20);
 
+    /** It begins with the time, because an external cluster remembers the clients of earlier runs. */
+    private static final AtomicLong LAST_CLIENT = new AtomicLong(System.currentTimeMillis() * 1000);
+
     private final WorkloadRun run;
-    private final String client;
-    private final boolean isIdempotent;
+
     private final List<ClientSession> nodes = new ArrayList<>();
     private @Nullable ClientSession reader;
+    private @Nullable RepeatedWrite latest;
+    private String client = "";
     private long sequence;
     private long stoppedNanos;
 
     public Retries(WorkloadRun run, ClientSession session) {
         this.run = run;
-        this.client = "client-" + session.number();
-        this.isIdempotent = run.system().capabilities().contains(Capability.IDEMPOTENT_WRITES);
+
         List<String> names = run.system().nodes();
         int first = names.indexOf(session.node());
         for (int i = 0; i < names.size(); i++) {
@@ -48,13 +56,39 @@ public final class Retries {
         }
     }
 
+    /** Returns whether clients may repeat this kind of write. A wrong clock could end the time in which the store remembers it. */
+    public static boolean repeats(WorkloadRun run, String f) {
+        Set<Capability> declared = run.system().capabilities();
+        boolean isPromised = declared.contains(TraitNames.exactlyOnce(f))
+                || (declared.contains(Capability.IDEMPOTENT_WRITES) && !f.equals(AppendModel.APPEND));
+        return isPromised
+                && (TraitNames.remembers(declared) == null || !run.needs().contains(Need.CLOCK));
+    }
+
     /** Does what must happen once, under a name that nobody has used. */
     public Reply once(Request write) {
-        return isIdempotent
-                ? decide(new Request.Once(write, client + ":" + ++sequence))
+        return repeats(run, write.f())
+                ? decide(begin(write), 0)
                 : inTurn(
                         node -> node.send(write),
                         reply -> reply.decided() || reply.outcome() == Outcome.INFO || run.isStopping());
+    }
+
+    /** Names the client's next write. A client has one write open at a time, so it takes a new name after an undecided one. */
+    public RepeatedWrite begin(Request write) {
+        if (latest == null || !latest.outcome().decided()) {
+            client = "client-" + LAST_CLIENT.incrementAndGet();
+            sequence = 0;
+        }
+        latest = new RepeatedWrite(
+                new Request.Once(write, client + ":" + ++sequence),
+                TraitNames.remembers(run.system().capabilities()));
+        return latest;
+    }
+
+    /** Returns the client's session at a node; its own is number 0. */
+    public ClientSession node(int number) {
+        return nodes.get(number % nodes.size());
     }
 
     /** Reads at one node after another, until one responds. */
@@ -92,19 +126,15 @@ public final class Retries {
         return reply;
     }
 
-    private Reply decide(Request.Once write) {
-        boolean lost = false;
-        for (int attempt = 0; ; attempt++) {
-            Reply reply = nodes.get(attempt % nodes.size()).send(write);
-            if (reply.decided()) {
-                return reply;
-            }
-            lost |= reply.outcome() == Outcome.INFO;
-            if (isOver()) {
-                return lost ? Reply.info(String.valueOf(reply.error()), reply.node()) : reply;
+    /** Sends a write to one node after another, from this one on, until one decides it. Returns the write's outcome. */
+    public Reply decide(RepeatedWrite write, int first) {
+        for (int attempt = first; write.isRemembered(); attempt++) {
+            if (write.send(node(attempt)).decided() || isOver()) {
+                break;
             }
             LockSupport.parkNanos(BETWEEN.toNanos());
         }
+        return write.outcome();
     }
 
     /** Returns whether the clients have been told to stop and their grace period is over. */
