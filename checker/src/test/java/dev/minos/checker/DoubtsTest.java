@@ -120,7 +120,10 @@ final class DoubtsTest {
             kv       | f,key,value,start,end,table;put,x,a,1,2,t1;put,x,b,3,4,t2;get,x,a,5,6,t1;         | fields
             kv       | f,value,start,end,tid;put,a,1,2,71;put,b,3,4,72;get,a,5,6,71;                     | fields
             kv       | f,value,start,end,state;put,a,1,2,done;put,b,3,4,lost;get,a,5,6,done;             | fields
-            kv       | f,cell,value,start,end;put,x,1,1,2;put,y,2,3,4;get,x,1,5,6;                       | fields
+            kv       | {"process":0,"type":"invoke","f":"write","value":1,"i":"b"};{"process":0,"type":"ok","f":"write","i":"b"};{"process":0,"type":"invoke","f":"read","i":"b"};{"process":0,"type":"ok","f":"read","value":1,"i":"b"};{"process":0,"type":"invoke","f":"read","i":"c"};{"process":0,"type":"ok","f":"read","i":"c"}; | fields
+        kv       | f,cell,value,start,end;put,b,1,1,2;get,b,1,3,4;get,c,,5,6;                        | fields
+        kv       | f,cell,value,start,end;put,b,1,1,2;get,b,1,3,4;put,c,2,5,6;get,c,2,7,8;get,d,,9,10; | fields
+        kv       | f,cell,value,start,end;put,x,1,1,2;put,y,2,3,4;get,x,1,5,6;                       | fields
             kv       | f,cell,value,start,end;put,x,1,1,2;get,x,1,3,4;put,y,2,5,6;get,y,2,7,8;put,x,3,9,10;get,x,3,11,12;get,y,3,13,14; | fields
             kv       | f,on_host,value,start,end;put,x,1,1,2;get,x,1,3,4;put,y,2,5,6;get,y,2,7,8;put,x,3,9,10;get,x,3,11,12;get,y,3,13,14; | fields
             kv       | f,zone,value,start,end;put,x,1,1,2;get,x,1,3,4;get,y,1,5,6;put,y,2,7,8;get,x,2,9,10;get,y,2,11,12; | fields

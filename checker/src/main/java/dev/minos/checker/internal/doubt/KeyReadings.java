@@ -102,7 +102,7 @@ record KeyReadings(Question question, FieldWords field, String yes, String no) {
         HistoryFacts evidence = question.evidence();
         Set<String> ofUpdates = new HashSet<>();
         Set<String> ofQueries = new HashSet<>();
-        Set<String> withData = new HashSet<>();
+        
         for (int op = 0; op < history.size(); op++) {
             if (field.isMissing(history, op)) {
                 continue;
@@ -113,9 +113,7 @@ record KeyReadings(Question question, FieldWords field, String yes, String no) {
                 return false;
             }
             (evidence.role(op) == Role.QUERY ? ofQueries : ofUpdates).add(content);
-            if (withData.size() < 2 && evidence.returnsData(op)) {
-                withData.add(content);
-            }
+            
         }
         // A field in which queries never meet updates describes the function or the request.
         if (!ofQueries.isEmpty() && ofQueries.stream().noneMatch(ofUpdates::contains)) {
@@ -123,7 +121,7 @@ record KeyReadings(Question question, FieldWords field, String yes, String no) {
         }
         // Separate keys hardly explain a violation by chance, but they refute most passes.
         return question.isViolated()
-                ? field.changes(history).comeBack() && (withData.size() > 1 || !field.followsProcess(history))
+                ? ofQueries.size() + ofUpdates.size() > 2
                 : !field.changes(history).followTime()
                         && !field.followsProcess(history)
                         && 2 * ofQueries.size() <= history.size();
