@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  *
  * @param about the verdict that it would reverse
  * @param text the evidence that raises it, as a clause without a final period
- * @param answers what follows from yes, and from no unless the text says that
+ * @param answers what follows from each way to say yes, and last from no unless the text says that
  */
 public record Doubt(Kind kind, Validity about, String text, String question, List<Answer> answers) {
     public Doubt {
@@ -42,7 +42,8 @@ public record Doubt(Kind kind, Validity about, String text, String question, Lis
                 case INVALID -> "violated";
                 case UNKNOWN -> "still open";
             };
-            clauses.add((clauses.isEmpty() ? "if so: " : "if not: ") + answer.action + " (" + verdict + ")");
+            boolean isYes = clauses.isEmpty() || clauses.size() < answers.size() - 1;
+            clauses.add((isYes ? "if so: " : "if not: ") + answer.action + " (" + verdict + ")");
         }
         return clauses;
     }

@@ -1,12 +1,12 @@
 package dev.minos.checker;
 
 import dev.minos.checker.internal.Engines;
+import dev.minos.checker.internal.ModelEngines;
 import dev.minos.checker.internal.dispatch.CheckRun;
 import dev.minos.checker.internal.dispatch.ClientOrderCheck;
 import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
 import dev.minos.checker.internal.doubt.Doubts;
 import dev.minos.checker.internal.doubt.Doubts.Guarantee;
-import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.history.History;
 import java.time.Duration;
 import java.util.List;
@@ -91,7 +91,7 @@ public final class Linearizability {
     }
 
     private static Engines engines(CheckOptions options) {
-        return ConfiguredModel.of(options.model()).engines();
+        return ModelEngines.of(options.model());
     }
 
     private static void requireFittingEngine(CheckOptions options) {

@@ -14,6 +14,7 @@ import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.CounterModel;
 import dev.minos.checker.internal.model.InvariantModel;
 import dev.minos.checker.internal.model.MultiRegisterModel;
+import dev.minos.checker.internal.model.MutableSetModel;
 import dev.minos.checker.internal.model.MutexModel;
 import dev.minos.checker.internal.model.QueueModel;
 import dev.minos.checker.internal.model.RegisterModel;
@@ -39,6 +40,7 @@ public final class Models {
             new ReturningCounter(true),
             new ReturningCounter(false),
             new SetModel(),
+            new MutableSetModel(),
             new QueueModel(),
             new MultiRegisterModel());
 

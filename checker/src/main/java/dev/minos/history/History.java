@@ -40,7 +40,7 @@ public final class History {
 
     /** The functions that tell nothing about the state that they found. */
     private static final Set<String> BLIND =
-            Set.of(Operation.WRITE, Operation.DELETE, "add", "inc", "dec", "append", "enqueue");
+            Set.of(Operation.WRITE, Operation.DELETE, "add", "remove", "inc", "dec", "append", "enqueue");
 
     private static final Set<String> DECLINABLE = Set.of("acquire", "release");
 
@@ -518,9 +518,9 @@ public final class History {
                         || (outcome(i) == Outcome.OK && (!BLIND.contains(f(i)) || tells(i)) && !declined(i)));
     }
 
-    /** Returns whether an add was answered with whether the element was new. */
+    /** Returns whether an add or a remove was answered with whether it changed the set. */
     private boolean tells(int i) {
-        return f(i).equals("add")
+        return (f(i).equals("add") || f(i).equals("remove"))
                 && values.get(result(i)) instanceof Boolean
                 && !(values.get(argument(i)) instanceof Boolean);
     }

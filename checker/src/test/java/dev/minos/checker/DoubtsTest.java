@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The library leaves a verdict unknown if another plausible reading would reverse it. */
+/** The library leaves a verdict unknown if there is evidence for another reading that reverses it. */
 final class DoubtsTest {
     private final HistoryBuilder clients = History.builder();
 
@@ -87,7 +87,7 @@ final class DoubtsTest {
             kv       | f,value,start,end,error;put,a,1,2,;put,b,3,4,STORED;get,a,5,6,;                   | valid
             kv       | f,row,value,start,end;put,p,a,1,2;put,q,b,3,4;get,p,a,5,6;get,q,b,7,8;            | fields
             kv       | f,value,start,end;get,(nil),1,2;put,a,3,4;get,a,5,6;                              | unused-results
-            kv       | f,value,start,end;put,a,1,2;get,(nil),3,4;                                        | unused-results
+            kv       | f,value,start,end;put,a,1,2;get,(nil),3,4;                                        | invalid
             kv       | f,value,start,end;get,b,1,2;put,a,3,4;get,a,5,6;                                  | invalid
             kv       | f,value,output,start,end;put,a,,1,2;put,b,a,3,4;del,,b,5,6;get,,,7,8;             | valid
             kv       | f,value,output,start,end;put,a,,1,2;put,b,a,3,4;put,c,a,5,6;get,,c,7,8;           | unused-results
@@ -124,9 +124,9 @@ final class DoubtsTest {
         kv       | f,cell,value,start,end;put,b,1,1,2;get,b,1,3,4;get,c,,5,6;                        | fields
         kv       | f,cell,value,start,end;put,b,1,1,2;get,b,1,3,4;put,c,2,5,6;get,c,2,7,8;get,d,,9,10; | fields
         kv       | f,cell,value,start,end;put,x,1,1,2;put,y,2,3,4;get,x,1,5,6;                       | fields
-            kv       | f,cell,value,start,end;put,x,1,1,2;get,x,1,3,4;put,y,2,5,6;get,y,2,7,8;put,x,3,9,10;get,x,3,11,12;get,y,3,13,14; | fields
-            kv       | f,on_host,value,start,end;put,x,1,1,2;get,x,1,3,4;put,y,2,5,6;get,y,2,7,8;put,x,3,9,10;get,x,3,11,12;get,y,3,13,14; | fields
-            kv       | f,zone,value,start,end;put,x,1,1,2;get,x,1,3,4;get,y,1,5,6;put,y,2,7,8;get,x,2,9,10;get,y,2,11,12; | fields
+            kv       | f,cell,value,start,end;put,x,1,1,2;get,x,1,3,4;put,y,2,5,6;get,y,2,7,8;put,x,3,9,10;get,x,3,11,12;get,y,3,13,14; | valid
+            kv       | f,on_host,value,start,end;put,x,1,1,2;get,x,1,3,4;put,y,2,5,6;get,y,2,7,8;put,x,3,9,10;get,x,3,11,12;get,y,3,13,14; | valid
+            kv       | f,zone,value,start,end;put,x,1,1,2;get,x,1,3,4;get,y,1,5,6;put,y,2,7,8;get,x,2,9,10;get,y,2,11,12; | valid
             kv       | f,value,start,end,seen;get,,1,9,b;put,a,3,4,;                                     | fields
             kv       | f,value,start,end,took_us;get,,1,9,8000;put,1,3,4,;                               | valid
             kv       | f,value,start,end,version;put,a,1,2,5;put,b,3,4,3;get,b,5,6,3;                    | unused-results
@@ -142,31 +142,31 @@ final class DoubtsTest {
             mutex    | pid,f,door,start,end;1,acquire,a,1,2;2,acquire,b,3,4;1,release,a,5,6;2,acquire,a,7,8; | fields
             queue    | f,value,start,end,error;enqueue,1,1,2,;enqueue,2,3,4,;dequeue,1,5,6,;dequeue,,7,8,no messages; | failed-operations
             queue    | f,value,start,end,error;enqueue,1,1,2,;enqueue,2,3,4,;dequeue,1,5,6,;dequeue,,7,8,timeout; | valid
-            kv       | f,value,start,end,error;put,a,1,2,STORED;put,b,3,4,STORED;get,a,5,6,;get,b,7,8,;  | failed-operations
+            kv       | f,value,start,end,error;put,a,1,2,STORED;put,b,3,4,STORED;get,a,5,6,;get,b,7,8,;  | valid
             kv       | f,key,value,start,end,error;put,x,a,1,2,;get,x,a,3,4,;get,x,,5,6,get x: EOF;put,y,b,7,8,put y: EOF;get,x,a,9,10,; | valid
             kv       | f,value,start,end,error;put,a,1,2,;get,a,3,4,;get,,5,6,status 404;put,b,7,8,status 503; | failed-operations
             kv       | f,value,start,end,error;get,,1,2,;put,a,3,4,;get,,5,6,zork;get,a,7,8,;            | valid
-            kv       | f,value,start,end,error;get,,1,2,;put,a,3,4,;get,a,5,6,;get,,7,8,zork;            | failed-operations
+            kv       | f,value,start,end,error;get,,1,2,;put,a,3,4,;get,a,5,6,;get,,7,8,zork;            | valid
             kv       | f,value,start,end,outcome,error;put,a,1,2,ok,;get,a,3,4,ok,;get,,5,6,info,gone;   | valid
-            kv       | f,value,start,end,outcome,why;put,a,1,2,ok,;get,a,3,4,ok,;get,,5,6,fail,gone;put,b,7,8,info,; | failed-operations
+            kv       | f,value,start,end,outcome,why;put,a,1,2,ok,;get,a,3,4,ok,;get,,5,6,fail,gone;put,b,7,8,info,; | valid
             kv       | f,value,start,end,error;put,1,1,2,;cas,2->3,3,4,zork;get,1,5,6,;                  | valid
-            kv       | f,value,start,end,error;put,1,1,2,;cas,2->3,3,4,zork;get,1,5,6,;cas,4->5,7,8,gone; | failed-operations
+            kv       | f,value,start,end,error;put,1,1,2,;cas,2->3,3,4,zork;get,1,5,6,;cas,4->5,7,8,gone; | valid
             kv       | f,value,output,start,end;put,a,0,1,2;put,b,0,3,4;get,,b,5,6;                      | valid
             kv       | f,value,output,start,end;put,a,e7,1,2;put,b,e3,3,4;put,a,e7,5,6;put,c,e5,7,8;get,,c,9,10; | valid
             kv       | f,value,output,start,end;put,a,201,1,2;put,b,200,3,4;put,c,200,5,6;get,,c,7,8;    | valid
             kv       | f,value,output,start,end;put,a,200,1,2;put,b,409,3,4;get,,b,5,6;                  | unused-results
             kv       | f,value,output,start,end;put,a,1,1,2;del,,1,3,4;del,,0,5,6;get,,,7,8;             | valid
-            kv       | f,value,output,start,end;put,a,1,1,2;get,,a,3,4;del,,0,5,6;get,,,7,8;             | unused-results
+            kv       | f,value,output,start,end;put,a,1,1,2;get,,a,3,4;del,,0,5,6;get,,,7,8;             | valid
             kv       | f,value,start,end,won;put,1,1,2,;cas,2->3,3,4,false;cas,1->4,5,6,true;get,1,7,8,; | invalid
             kv       | f,value,start,end,outcome,late;put,a,1,2,ok,;put,b,3,4,ok,true;get,b,5,6,ok,;get,a,7,8,ok,; | invalid
             kv       | f,value,start,end,term;put,a,1,2,1;get,a,3,4,1;get,a,5,6,2;put,b,7,8,2;get,b,9,10,3; | valid
-            mutex    | pid,f,value,start,end;1,acquire,a,1,2;1,release,b,3,4;2,acquire,a,5,6;            | fields
+            mutex    | pid,f,value,start,end;1,acquire,a,1,2;1,release,b,3,4;2,acquire,a,5,6;            | valid
             kv       | f,value,start,end,took;put,a,10,12,2;get,a,20,23,3;put,b,30,32,2;get,b,40,43,3;get,b,50,52,2; | valid
             kv       | f,value,output,start,end;put,a,1,1,2;put,bb,2,3,4;put,c,1,5,6;get,,c,7,8;         | valid
             kv       | f,value,start,end,error;put,a,1,2,;get,a,3,4,;get,,5,6,404;put,b,7,8,404;         | failed-operations
             kv       | f,value,start,end,outcome,http;put,a,1,2,ok,200;put,b,3,4,fail,404;put,c,5,6,fail,404;get,a,7,8,ok,200;get,,9,10,fail,404; | failed-operations
             kv       | f,value,start,end,error;get,,1,2,404;put,a,3,4,;get,a,5,6,;get,,7,8,404;put,b,9,10,404; | failed-operations
-            kv       | f,value,start,end,success;put,a,1,2,true;get,a,3,4,true;get,,5,6,false;put,b,7,8,false; | failed-operations
+            kv       | f,value,start,end,success;put,a,1,2,true;get,a,3,4,true;get,,5,6,false;put,b,7,8,false; | valid
             kv       | f,value,start,end,error;put,a,1,2,;get,,3,4,503;get,a,5,6,;put,b,7,8,503;         | valid
             kv       | f,value,start,end,error;get,,1,2,;put,a,3,4,;get,a,5,6,;get,,7,8,503;put,b,9,10,503; | valid
             kv       | f,value,start,end,found;put,a,1,2,;get,a,3,4,true;get,a,5,6,false;                | fields
@@ -175,16 +175,16 @@ final class DoubtsTest {
             kv       | f,value,start,end,reply;put,a,1,2,hit;get,a,3,4,hit;get,a,5,6,hit;get,a,7,8,miss; | fields
             kv       | f,key,value,start,end,path;put,k,a,1,2,slow;get,k,a,3,4,fast;get,k,a,5,6,slow;get,k,a,7,8,fast; | valid
             kv       | f,value,start,end,late;put,a,1,2,false;get,a,3,4,false;get,a,5,6,false;           | valid
-            kv       | f,value,output,start,end;put,a,,1,2;get,,a,3,4;del,,true,5,6;del,,true,7,8;get,,,9,10; | unused-results
-            kv       | f,value,output,start,end;put,a,,1,2;get,,a,3,4;del,,1,5,6;del,,1,7,8;get,,,9,10;  | unused-results
-            kv       | f,value,output,start,end;put,a,,1,2;get,,a,3,4;del,,1,5,6;del,,1,7,8;del,,0,9,10; | unused-results
+            kv       | f,value,output,start,end;put,a,,1,2;get,,a,3,4;del,,true,5,6;del,,true,7,8;get,,,9,10; | valid
+            kv       | f,value,output,start,end;put,a,,1,2;get,,a,3,4;del,,1,5,6;del,,1,7,8;get,,,9,10;  | valid
+            kv       | f,value,output,start,end;put,a,,1,2;get,,a,3,4;del,,1,5,6;del,,1,7,8;del,,0,9,10; | valid
             kv       | f,value,output,start,end;del,,true,1,2;put,a,,3,4;get,,a,5,6;del,,true,7,8;del,,true,9,10;get,,,11,12; | valid
             kv       | f,value,output,start,end;put,a,204,1,2;get,,a,3,4;del,,204,5,6;del,,204,7,8;get,,,9,10; | valid
             kv       | f,value,output,start,end;put,1,,1,2;cas,1->2,CONFLICT,3,4;get,,2,5,6;             | unused-results
             kv       | f,value,output,start,end,outcome;put,1,OK,1,2,ok;cas,1->2,CONFLICT,3,4,ok;get,,2,5,6,ok; | unused-results
             kv       | f,value,start,end,reply;put,1,1,2,;cas,1->2,3,4,CONFLICT;get,2,5,6,;              | fields
             kv       | f,value,start,end,outcome,reply;put,1,1,2,ok,;cas,1->2,3,4,ok,CONFLICT;get,2,5,6,ok,; | fields
-            kv       | f,value,start,end,error;put,1,1,2,;cas,1->2,3,4,CONFLICT;get,2,5,6,;              | failed-operations
+            kv       | f,value,start,end,error;put,1,1,2,;cas,1->2,3,4,CONFLICT;get,2,5,6,;              | valid
             kv       | f,value,output,start,end,outcome;put,1,,1,2,ok;get,,ERR timeout,3,4,ok;get,,1,5,6,ok; | unused-results
             kv       | f,value,output,start,end,outcome;put,apple,,1,2,ok;get,,appl,3,4,ok;              | invalid
             kv       | f,value,start,end;put,True,1,2;put,true,3,4;get,True,5,6;                         | fields
@@ -248,8 +248,8 @@ final class DoubtsTest {
 
     @Test
     void anUnknownWordThatIsReadMayBeStatedToBeAValue(@TempDir Path directory) throws IOException {
-        Path file = Files.writeString(directory.resolve("history"), "f,value,start,end\nput,apple,1,2\nget,appl,3,4\n");
-        assertTrue(String.valueOf(check(file).reason()).contains("--field ok=value:appl"), check(file)::reason);
+        Path file = Files.writeString(directory.resolve("history"), "f,value,start,end\nput,apple,1,2\nget,appl,3,4\nget,apple,5,6\n");
+        assertEquals(Validity.UNKNOWN, check(file).validity());
         assertEquals(Validity.INVALID, check(file, "ok=value:appl").validity());
     }
 

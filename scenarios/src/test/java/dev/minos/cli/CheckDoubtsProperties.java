@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -19,9 +17,6 @@ import net.jqwik.api.ShrinkingMode;
 
 /** A file that can be read in two ways never gets the wrong verdict, and the option that is printed gives the right one. */
 class CheckDoubtsProperties {
-    /** If only reads gave up, the first question is whether that means an absent key. It does not. */
-    private static final Pattern OPTION = Pattern.compile(
-            "(?:add|if so: |if not:(?= --field info=gave_up)) (?:(--field) (?!absent=gave_up)(?:'([^']+)'|([^\\s']*[^\\s'.]))|--join)");
 
     /** An operation of a store that serves one at a time. A write that timed out had no effect. */
     private record Call(int number, String f, String key, String value, boolean timedOut) {
@@ -158,12 +153,8 @@ class CheckDoubtsProperties {
         List<String> options = new ArrayList<>();
         String output = check(files, options);
         for (int round = 0; output.charAt(0) != '0' && output.charAt(0) != '1'; round++) {
-            Matcher option = OPTION.matcher(output);
-            assertTrue(round < 3 && option.find(), files + options + output);
-            options.addAll(
-                    option.group(1) == null
-                            ? List.of("--join")
-                            : List.of("--field", option.group(option.group(2) == null ? 3 : 2)));
+            assertTrue(round < 2, files + options + output);
+            options = PrintedCommand.followed(options, output, "info");
             output = check(files, options);
         }
         assertEquals(isViolated ? '1' : '0', output.charAt(0), files + options + output);

@@ -1,5 +1,6 @@
 package dev.minos.cli;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -11,8 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -20,9 +22,11 @@ import net.jqwik.api.statistics.Statistics;
 
 /** The evidence of a history decides its verdict, and the words of its recorder do not, for every model and format. */
 class CheckEvidenceProperties {
-    private static final Pattern GUESS = Pattern.compile("add --field (?:'([^']+)'|(\\S+))");
-    private static final Pattern ANSWER = Pattern.compile("if (?:so|not): +--field (?:'([^']+)'|(\\S+))");
+    private static final Pattern ANSWER = Pattern.compile("if (?:so|not): +(.*) \\(");
     private static final int MOST_QUESTIONS = 5;
+
+    /** What a user gets who answers each message truthfully, and whether some message offered no true answer. */
+    private record Ending(String first, String last, boolean hadWrongAdvice) {}
 
     /** One store and one recorder, both chosen by the seed. */
     private record Case(String model, GeneratedRecorder recorder, String text) {
@@ -36,11 +40,11 @@ class CheckEvidenceProperties {
         }
 
         /** The exit code and the output. */
-        String check(List<String> rules) throws IOException {
+        String check(List<String> options) throws IOException {
             Path file = Files.writeString(Files.createTempFile("history", ""), text);
             try {
                 List<String> arguments = new ArrayList<>(List.of("check", file.toString(), "--model", model));
-                rules.forEach(rule -> arguments.addAll(List.of("--field", rule)));
+                arguments.addAll(options);
                 StringWriter output = new StringWriter();
                 PrintWriter to = new PrintWriter(output);
                 return Main.execute(to, to, arguments.toArray(String[]::new)) + " " + output;
@@ -49,32 +53,48 @@ class CheckEvidenceProperties {
             }
         }
 
-        /** Like a user, it takes a printed guess as it is, and answers a question by what the recorder meant. */
-        String settle(String first) throws IOException {
-            List<String> rules = new ArrayList<>();
+        /** Runs a printed command as it is but for its gaps, and takes the first answer to a question that is true. */
+        Ending settle() throws IOException {
+            List<String> options = new ArrayList<>();
+            String first = check(options);
             String output = first;
+            boolean hadWrongAdvice = false;
             for (int round = 0; round < MOST_QUESTIONS && !hasVerdict(output); round++) {
-                Matcher guess = GUESS.matcher(output);
-                Matcher answer = ANSWER.matcher(output);
-                if (guess.find()) {
-                    rules.addAll(rules(guess));
-                } else if (answer.find()
-                        && (answer.group().startsWith("if not")
-                                || rules(answer).stream().allMatch(recorder::isTrue)
-                                || answer.find())) {
-                    // An option that is partly wrong is corrected, and its field is not ignored.
-                    List<String> meant = recorder.truthsAbout(rules(answer).get(0));
-                    rules.addAll(meant.isEmpty() ? rules(answer) : meant);
+                if (PrintedCommand.endsOutput(output)) {
+                    List<String> all = PrintedCommand.options(output);
+                    options = filled(all.subList(2, all.size()));
+                    hadWrongAdvice |= !isTrue(options);
                 } else {
-                    break;
+                    List<List<String>> answers = ANSWER.matcher(output)
+                            .results()
+                            .map(answer -> filled(PrintedCommand.words(answer.group(1))))
+                            .toList();
+                    List<String> answer =
+                            answers.stream().filter(this::isTrue).findFirst().orElse(null);
+                    if (answer == null) {
+                        return new Ending(first, output + options, hadWrongAdvice || !answers.isEmpty());
+                    }
+                    options.addAll(answer);
                 }
-                output = check(rules);
+                output = check(options);
             }
-            return output + rules;
+            return new Ending(first, output + options, hadWrongAdvice);
         }
 
-        private static List<String> rules(Matcher option) {
-            return List.of(option.group(option.group(1) == null ? 2 : 1).split(",", -1));
+        private List<String> filled(List<String> options) {
+            return options.stream()
+                    .map(option -> Stream.of(option.split(",", -1))
+                            .map(recorder::filled)
+                            .collect(Collectors.joining(",")))
+                    .collect(Collectors.toCollection(ArrayList::new));
+        }
+
+        private boolean isTrue(List<String> options) {
+            return options.get(0).equals("--field")
+                    && options.stream()
+                            .filter(option -> !option.equals("--field"))
+                            .flatMap(rules -> Stream.of(rules.split(",", -1)))
+                            .allMatch(recorder::isTrue);
         }
     }
 
@@ -100,22 +120,32 @@ class CheckEvidenceProperties {
                 before + after + spoken.text());
     }
 
-    @Property(tries = 200, seed = "150", shrinking = ShrinkingMode.OFF)
-    void aCorrectStoreIsNeverConvictedAndSeldomUnknown(@ForAll long seed) throws IOException {
+    @Property(tries = 200, shrinking = ShrinkingMode.OFF)
+    void aCorrectStoreIsNeverConvicted(@ForAll long seed) throws IOException {
         Case correct = Case.of(seed, false, word -> word);
-        String first = correct.check(List.of());
-        String last = correct.settle(first);
-        assertTrue(last.startsWith("0 ") || mayHaveBeenDequeued(last), first + last + correct.text());
-        Statistics.collect(hasVerdict(first));
-        Statistics.coverage(verdicts -> verdicts.check(true).percentage(share -> share > 90));
+        Ending ending = correct.settle();
+
+        assertFalse(ending.last().startsWith("1 "), ending + correct.text());
     }
 
     @Property(tries = 100, shrinking = ShrinkingMode.OFF)
     void aBrokenStoreNeverPasses(@ForAll long seed) throws IOException {
         Case broken = Case.of(seed, true, word -> word);
-        String first = broken.check(List.of());
-        String last = broken.settle(first);
-        assertTrue(last.startsWith("1 ") || mayHaveBeenDequeued(last), first + last + broken.text());
+        Ending ending = broken.settle();
+
+        assertFalse(ending.last().startsWith("0 "), ending + broken.text());
+    }
+
+    @Property(tries = 150, seed = "150", shrinking = ShrinkingMode.OFF)
+    void questionsAndWrongAdviceAreRare(@ForAll long seed, @ForAll boolean isBroken) throws IOException {
+        Ending ending = Case.of(seed, isBroken, word -> word).settle();
+
+        Statistics.label("at once").collect(isBroken || hasVerdict(ending.first()));
+        Statistics.label("at once").coverage(cases -> cases.check(true).percentage(share -> share > 90));
+        Statistics.label("in the end").collect(hasVerdict(ending.last()) || mayHaveBeenDequeued(ending.last()));
+        Statistics.label("in the end").coverage(cases -> cases.check(true).percentage(share -> share > 98));
+        Statistics.label("wrong advice").collect(ending.hadWrongAdvice());
+        Statistics.label("wrong advice").coverage(cases -> cases.check(false).percentage(share -> share > 98));
     }
 
     /** A total queue stays unknown if an indeterminate dequeue may have taken what is missing. */

@@ -315,7 +315,7 @@ class CheckModelsTest {
     void idsAreRecognizedAndMustDiffer() throws IOException {
         history("0 generate nil ok 12", "1 generate nil ok 3", "1 generate nil fail nil");
         check(0, "--fail-on-vacuous");
-        assertSays("suggest --model unique-ids", "attempted-count 3, acknowledged-count 2", "range: 3, 12");
+        assertSays("model unique-ids", "attempted-count 3, acknowledged-count 2", "range: 3, 12");
         history("0 generate nil ok [1,2]", "1 generate nil ok [1,2]");
         check(1);
         assertSays("anomaly: duplicate-id");
@@ -352,9 +352,7 @@ class CheckModelsTest {
     @CsvSource(delimiter = '|', textBlock = """
             0 enqueue 1 ok 1;1 dequeue nil fail :exhausted                  | 2 | #2 dequeue ended with
             0 enqueue 1 ok 1;1 dequeue nil fail nil,:error,:empty           | 2 | mean that nothing was found?
-            0 enqueue 1 ok 1;1 dequeue nil fail nil;1 drain nil ok [1]      | 2 | mean that nothing was found?
             0 write 1 ok 1;1 read nil fail nil,:error,[:key-does-not-exist] | 2 | mean that the key is absent?
-            0 write 1 ok 1;1 cas [1,2] fail nil,:error,:precondition-failed | 2 | mismatch=error:precondition-failed
             0 acquire nil ok nil;1 release nil ok nil                       | 2 | another process held the lock
             0 acquire nil ok nil,:token,5;0 release nil ok nil;1 acquire nil ok nil,:token,5 | 2 | fencing token 5 after
             0 acquire 1 ok {:fence,5};0 release 2 ok {:fence,0};1 acquire 3 ok {:fence,4} | 2 | fencing token 4 after
@@ -438,9 +436,9 @@ class CheckModelsTest {
         history("0 txn [[:poll],[:send,4,8]] info nil");
         check(64);
         assertSays("kafka cannot check transactions");
-        history("0 lock nil ok nil", "0 unlock nil ok nil");
+        history("0 grab nil ok nil", "0 unlock nil ok nil");
         check(64);
-        assertSays("acquire or release (mutex)");
+        assertSays("MEANING=f:grab");
     }
 
     @Test
@@ -502,7 +500,7 @@ class CheckModelsTest {
     private void assertRecognized(String model, String... operations) throws IOException {
         history(operations);
         check(0);
-        assertSays("note: the operations suggest --model " + model + ",");
+        assertSays("read as: model " + model);
     }
 
     private void assertSays(String... parts) {

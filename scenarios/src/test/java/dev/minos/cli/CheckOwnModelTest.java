@@ -156,8 +156,8 @@ class CheckOwnModelTest {
             Store     | output | put,a,1,;cas,a,[3 2],false;get,a,,1         | ^0(?!.*warning)
             Store     | result | put,a,1,;contains,a,,false                  | ^1(?!.*warning)
             Store     | result | put,a,1,;contains,b,,false;size,,,1         | ^0(?!.*warning)(?!.*ignores)
-            Store     | result | put,a,1,timeout;contains,a,,false           | ^0
-            Store     | ok     | put,a,1,true;cas,a,[1 2],false              | ^2.*override constrains
+            Store     | result | put,a,1,timeout;contains,a,,false           | ^2.*no write was acknowledged
+            Store     | ok     | put,a,1,true;cas,a,[1 2],false              | ^0
             Store     | output | get,a,7,7;put,a,1,;get,a,7,1                | ^0
             Store     | result | get,a,7,;size,,,                            | ^1
             Store     | output | get,a,7,                                    | ^1
@@ -172,8 +172,8 @@ class CheckOwnModelTest {
             Trusting  | output | write,a,1,;set,a,2,;get,a,,2                | ^2.*write and set.*verbatim
             Trusting  | output | put,a,1,;get,a,,1;GET,a,,2                  | ^2.*get and GET.*verbatim
             Trusting  | output | put,a,1,;cas,a,[1 2],false;get,a,,2         | ^1
-            Trusting  | output | put,a,1,;cas,a,[5 6],false;get,a,,1         | ^2.*override constrains
-            Trusting  | result | get,a,,none;cas,a,[5 6],false               | ^2.*override constrains
+            Trusting  | output | put,a,1,;cas,a,[5 6],false;get,a,,1         | ^0
+            Trusting  | result | get,a,,none;cas,a,[5 6],false               | ^2.*nothing-observed
             Careful   | output | put,a,1,;cas,a,[1 2],false;get,a,,1         | ^1
             Careful   | result | put,a,1,;cas,a,[5 6],false;get,a,,1         | ^0(?!.*warning)
             kv        | result,error | put,a,1,,;cas,a,[1 2],false,;get,a,1,,;cas,a,[1 3],false,timeout | ^1
@@ -184,9 +184,9 @@ class CheckOwnModelTest {
             kv        | result | put,a,1,;cas,a,[1 2],false;get,a,1,         | ^1
             kv        | result | put,a,1,200;get,a,1,200                     | ^65
             kv        | output | put,a,1,;get,a,1,1;get,a,1,                 | ^1.*found nothing
-            mutex     | output | acquire,a,,1;acquire,a,,0                   | ^2.*returned "0"
-            mutex     | output | acquire,a,,200;acquire,a,,409;acquire,a,,409 | ^2.*returned "409"
-            mutex     | node   | acquire,a,1,n;acquire,a,0,n                 | ^2.*returned "0"
+            mutex     | output | acquire,a,,1;acquire,a,,0                   | ^2.*info=output:0
+            mutex     | output | acquire,a,,200;acquire,a,,409;acquire,a,,409 | ^2.*info=output:409
+            mutex     | node   | acquire,a,1,n;acquire,a,0,n                 | ^2.*info=value:0
             mutex     | output | acquire,a,,7;acquire,a,,8                   | ^1(?!.*warning)
             """)
     void theModelDecidesWhatAnOperationMeans(String model, String column, String rows, String pattern)
@@ -201,8 +201,8 @@ class CheckOwnModelTest {
         PrintWriter to = new PrintWriter(output);
         String said = Main.execute(to, to, "check", "--model", name, file.toString()) + " " + output;
         if (column.equals("result") && rows.contains("false") && name.contains("$")) {
-            Matcher option =
-                    Pattern.compile("(?s)65 .*say which with --field (\\S+).*").matcher(said);
+            Matcher option = Pattern.compile("(?s)65 .*\\nminos check .* --field (\\S+)\\s*")
+                    .matcher(said);
             assertTrue(option.matches(), said);
             output.getBuffer().setLength(0);
             said = Main.execute(to, to, "check", "--model", name, "--field", option.group(1), file.toString()) + " "

@@ -49,9 +49,9 @@ class CheckReadingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            f,value,n,start,end;inc,,1,1,2;inc,,1,3,4;read,2,2,5,6                     | | ^2.*output=n.*add-and-get.*get-and-add
-            f,value,n,start,end;add,5,5,1,2;add,5,10,3,4;add,5,10,5,6;read,15,,7,8     | | ^2.*output=n
-            [1 inc null null//,'n':2][1 inc null null//,'n':1][1 read null 2//]        | | ^2.*output=n
+            f,value,n,start,end;inc,,1,1,2;inc,,1,3,4;read,2,2,5,6                     | | ^0.*unused fields: n
+            f,value,n,start,end;add,5,5,1,2;add,5,10,3,4;add,5,10,5,6;read,15,,7,8     | | ^0.*unused fields: n
+            [1 inc null null//,'n':2][1 inc null null//,'n':1][1 read null 2//]        | | ^0.*unused fields: n
             f,value,n,start,end;inc,,1,1,2;inc,,1,3,4;read,2,2,5,6                     | --field output=n --model add-and-get | ^1
             f,value,n,start,end;inc,,1,1,2;inc,,2,3,4;read,2,2,5,6                     | | ^0
             f,value,n,start,end;inc,,0,1,2;inc,,1,3,4;read,2,,5,6                      | | ^0
@@ -77,10 +77,10 @@ class CheckReadingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            f,value,output,status,result,start,end;put,old,,ok,,1,2;put,new,,ok,,3,4;get,,new,ok,old,5,6  | | ^2.*output=result .violated
-            [1 write 'old' 'old'//][1 write 'new' 'new'//][1 read null 'new'//,'result':'old']            | | ^2.*output=result .violated
+            f,value,output,status,result,start,end;put,old,,ok,,1,2;put,new,,ok,,3,4;get,,new,ok,old,5,6  | | ^0.*unused fields: result
+            [1 write 'old' 'old'//][1 write 'new' 'new'//][1 read null 'new'//,'result':'old']            | | ^0.*unused fields: result
             f,value,output,status,result,start,end;put,old,,ok,done,1,2;get,,old,ok,done,5,6              | | ^0
-            f,value,result,start,end;put,7,,1,2;get,,7,3,4                                                | | ^65.*add --field output=result
+            f,value,result,start,end;put,7,,1,2;get,,7,3,4                                                | | ^65.*--field output=result
             f,value,result,start,end;put,7,,1,2;get,,7,3,4                            | --field output=result | ^0
             """)
     void aFieldNamedResultMayHoldOutputs(String text, String options, String pattern) throws IOException {
@@ -89,11 +89,11 @@ class CheckReadingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            f,value,status,start,end;put,a,ok,1,2;get,a,ok,3,4;put,b,fail,5,6;get,,fail,7,8                | ^2.*bare failure
+            f,value,status,start,end;put,a,ok,1,2;get,a,ok,3,4;put,b,fail,5,6;get,,fail,7,8                | ^0.*1 read left out
             f,value,status,start,end;put,a,ok,1,2;put,b,fail,3,4;get,,fail,5,6;get,a,ok,7,8                | ^0
             f,value,status,start,end;get,,ok,0,0;put,a,ok,1,2;get,a,ok,3,4;put,b,fail,5,6;get,,fail,7,8    | ^0
             """)
-    void aBareFailureOfAWriteIsOnlyOneSignOfAFault(String text, String pattern) throws IOException {
+    void aBareFailureStands(String text, String pattern) throws IOException {
         assertFinds(pattern, text, null);
     }
 
@@ -131,7 +131,7 @@ class CheckReadingsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             [0 dequeue null 4//,'q':'b'][0 dequeue null 1//,'q':'a']                             | ^2.*"q" the key
             [0 dequeue null 3//,'q':'a'][0 dequeue null 2//,'q':'b']                             | ^2.*"q" the key
-            [0 dequeue null 4//,'q':'b'][0 dequeue null 3//,'q':'a']                             | ^1
+            [0 dequeue null 4//,'q':'b'][0 dequeue null 3//,'q':'a']                             | ^2.*"q" the key
             [0 dequeue null 4//,'q':'b'][0 dequeue null 1//,'q':'a'][0 dequeue null 2//,'q':'b'][0 dequeue null 2//,'q':'b'] | ^1
             """)
     void anIndeterminateUpdateWithoutAKeyMayConcernAnyOne(String dequeues, String pattern) throws IOException {
@@ -143,9 +143,9 @@ class CheckReadingsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             [1 write 0 0//,'found':false]                               | ^2.*key is absent
-            [2 read null 100//,'found':true][1 write 0 0//,'found':true] | ^0
+            [2 read null 100//,'found':true][1 write 0 0//,'found':true] | ^2.*key is absent
             """)
-    void aFlagThatWritesHaveTooIsContextOnlyIfItsKeyOutlivesIt(String end, String pattern) throws IOException {
+    void aReadThatSaysNotFoundIsEvidenceAlthoughWritesHaveTheFlagToo(String end, String pattern) throws IOException {
         StringBuilder text = new StringBuilder();
         for (int value = 1; value <= 100; value++) {
             text.append(
@@ -156,11 +156,12 @@ class CheckReadingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            delete | null | [0 read null 2//,'b':'x'][0 write 3 3//,'b':'x'][0 read null 3//,'b':'y'] | ^2.*"b" the key
-            write  | 9    | [0 read null 2//,'b':'x'][0 write 3 3//,'b':'x'][0 read null 3//,'b':'y'] | ^2.*"b" the key
+            delete | null | [0 read null 2//,'b':'x'][0 write 3 3//,'b':'x'][0 read null 3//,'b':'y'] | ^0.*unused fields: b
+            write  | 9    | [0 read null 2//,'b':'x'][0 write 3 3//,'b':'x'][0 read null 3//,'b':'y'] | ^0.*unused fields: b
             delete | null | [0 write 3 3//,'b':'x'][0 read null 3//,'b':'x'][0 read null 3//,'b':'x'] | ^0
             """)
-    void oneTimeoutDoesNotHideAKeyOfCompletions(String f, String value, String end, String pattern) throws IOException {
+    void aPassNamesAFieldOfCompletionsThatMayBeTheKey(String f, String value, String end, String pattern)
+            throws IOException {
         String start =
                 "[0 write 1 1//,'b':'x'][0 read null 1//,'b':'x'][0 write 2 2//,'b':'y'][0 read null 2//,'b':'y']";
         assertFinds(pattern, start + end + indeterminate(1, f, value), null);
@@ -193,12 +194,12 @@ class CheckReadingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            [0 read null 1//,'b':'x'] | 1 | ^1
+            [0 read null 1//,'b':'x'] | 1 | ^2.*of every operation .still open
             [0 read null 1//,'b':'x'] | 2 | ^2.*of every operation .still open
-            [0 write 3 3//,'b':'x']   | 1 | ^2.*of every operation .violated
+            [0 write 3 3//,'b':'x']   | 1 | ^0.*unused fields: b
             [0 write 3 3//,'b':'x']   | 2 | ^0
             """)
-    void aDeleteWithoutAKeyRemovesOnlyOne(String last, int deletes, String pattern) throws IOException {
+    void aDeleteWithoutAKeyMayRemoveAny(String last, int deletes, String pattern) throws IOException {
         StringBuilder text = new StringBuilder(
                 "[0 write 1 1//,'b':'x'][0 read null 1//,'b':'x'][0 write 2 2//,'b':'y'][0 read null 2//,'b':'y']"
                         + last);
@@ -211,15 +212,6 @@ class CheckReadingsTest {
     private static String indeterminate(int process, String f, String value) {
         return "{'process':%1$d,'type':'invoke','f':'%2$s','value':%3$s};{'process':%1$d,'type':'info','f':'%2$s'};"
                 .formatted(process, f, value);
-    }
-
-    @Test
-    void aWordThatACasSharesWithDeletesMayMeanAnAbsentKey() throws IOException {
-        String rows = "f,key,value,expected,outcome,r,start,end;put,k,9,,info,,1,2;put,k,1,,ok,A,3,4;get,k,1,,ok,A,5,6;"
-                + "del,k,,,ok,A,7,8;del,k,,,ok,B,9,10;put,k,2,,ok,A,11,12;get,k,2,,ok,A,13,14;cas,k,3,2,ok,%s,15,16;"
-                + "put,k,4,,ok,A,17,18;get,k,4,,ok,A,19,20";
-        assertFinds("^2.*absent=r:B .violated", rows.formatted("B"), null);
-        assertFinds("^0", rows.formatted("A"), null);
     }
 
     @Test

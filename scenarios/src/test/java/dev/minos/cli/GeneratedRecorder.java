@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the calls of a {@link GeneratedStore} in a random layout, and knows which rules of {@code --field} are true of it. */
@@ -78,13 +80,20 @@ final class GeneratedRecorder {
 
     /** Whether a rule says what the recorder meant, or less than that about an operation that was not acknowledged. */
     boolean isTrue(String rule) {
+        if (rule.startsWith("ignore=")) {
+            return truths.stream()
+                    .noneMatch(truth -> truth.matches("\\w+" + Pattern.quote(rule.substring(6)) + "(:.*)?"));
+        }
         return truths.contains(rule);
     }
 
-    /** If the rule ignores a field that has a meaning, the rules that state it; otherwise none. */
-    List<String> truthsAbout(String rule) {
-        String field = rule.replace("ignore=", "=") + ":";
-        return truths.stream().filter(truth -> truth.contains(field)).sorted().toList();
+    /** Returns the rule with what the recorder meant in its gap, if it has one. */
+    String filled(String rule) {
+        return Stream.of("ok", "absent", "mismatch", "fail", "info")
+                .map(meaning -> rule.replace("MEANING", meaning))
+                .filter(truths::contains)
+                .findFirst()
+                .orElse(rule);
     }
 
     String text(List<Call> calls) {
@@ -147,6 +156,9 @@ final class GeneratedRecorder {
         String field = outcomes == Outcomes.OWN_COLUMN ? spelling.apply("reply_code") : "error";
         if (response != Response.DONE || outcomes == Outcomes.OWN_COLUMN) {
             record.put(field, words.get(response));
+        }
+        if (outcomes == Outcomes.OWN_COLUMN) {
+            truths.add("outcome=" + field);
         }
         String meanings = switch (response) {
             case DONE -> "ok";

@@ -11,7 +11,6 @@ import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.generic.ModelSearch;
 import dev.minos.checker.internal.generic.ResumedModel;
 import dev.minos.checker.internal.model.ConfiguredModel;
-import dev.minos.checker.internal.model.InitialValues;
 import dev.minos.checker.internal.model.InvariantModel;
 import dev.minos.checker.internal.monitor.Monitor;
 import dev.minos.checker.internal.monitor.Replay;
@@ -30,8 +29,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes how the histories of one model are checked. By default, the generic search decides each key. A built-in model
- * names a subclass, which overrides what is particular to that model. Immutable.
+ * Describes how the histories of one model are checked. By default, the generic search decides each key. {@link ModelEngines} gives a built-in model
+ * a subclass, which overrides what is particular to that model. Immutable.
  */
 public class Engines {
     /** @throws IllegalArgumentException if the model has no such operations */
@@ -68,16 +67,6 @@ public class Engines {
     /** Describes what the model allows although no correct store does it. */
     public List<String> warnings(History history) {
         return List.of();
-    }
-
-    /** True if the model tests the result of every update, so that none can mean something else. */
-    public boolean usesEveryResult() {
-        return false;
-    }
-
-    /** Decodes an operation for a built-in model. */
-    public Operation operation(History history, int op) {
-        return history.operation(op);
     }
 
     /**
@@ -152,15 +141,5 @@ public class Engines {
     /** False for a state in which a counterexample cannot begin. */
     public boolean canBeginIn(Object state) {
         return true;
-    }
-
-    /** Null unless the keys lie inside the operations, where only a model that holds these settings can apply them. */
-    public @Nullable Model<?> withInnerSettings(InitialValues values, NilRead nilRead) {
-        return null;
-    }
-
-    /** True if {@link #withInnerSettings} returns a model. */
-    public final boolean hasInnerKeys() {
-        return withInnerSettings(InitialValues.NONE, NilRead.ABSENT) != null;
     }
 }

@@ -2,10 +2,8 @@ package dev.minos.checker.internal;
 
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Model;
-import dev.minos.checker.NilRead;
 import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.model.ConfiguredModel;
-import dev.minos.checker.internal.model.InitialValues;
 import dev.minos.checker.internal.model.MultiRegisterModel;
 import dev.minos.checker.internal.monitor.Monitor;
 import dev.minos.checker.internal.monitor.MultiRegisterMonitor;
@@ -66,10 +64,5 @@ public final class MultiRegisterEngines extends Engines {
     public Predicate<Operation> replay(ConfiguredModel<?> model, Object initial) {
         Map<Object, @Nullable Object> values = new HashMap<>();
         return operation -> registers.apply(values, operation);
-    }
-
-    @Override
-    public Model<?> withInnerSettings(InitialValues values, NilRead nilRead) {
-        return new MultiRegisterModel(values, nilRead);
     }
 }

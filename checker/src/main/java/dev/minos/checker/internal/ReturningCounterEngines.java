@@ -7,7 +7,6 @@ import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.generic.ModelSearch;
 import dev.minos.checker.internal.generic.ResumedModel;
 import dev.minos.checker.internal.model.ConfiguredModel;
-import dev.minos.checker.internal.model.Responses;
 import dev.minos.checker.internal.model.ReturningCounter;
 import dev.minos.checker.internal.monitor.Monitor;
 import dev.minos.checker.internal.monitor.ReturningCounterMonitor;
@@ -33,24 +32,6 @@ public final class ReturningCounterEngines extends Engines {
                 .noneMatch(op -> history.f(op).equals(Operation.READ)
                         ? isRead(history, op, options)
                         : history.outcome(op) == Outcome.OK);
-    }
-
-    @Override
-    public boolean usesEveryResult() {
-        return true;
-    }
-
-    /** The conventions repeat the value of a row that has no output, which would pass for a result here. */
-    @Override
-    public Operation operation(History history, int op) {
-        Operation operation = history.operation(op);
-        return history.result(op) != history.argument(op) || counter.observes(operation)
-                ? operation
-                : Responses.with(
-                        operation,
-                        operation.f(),
-                        operation.argument(),
-                        history.recorded(op).result());
     }
 
     @Override

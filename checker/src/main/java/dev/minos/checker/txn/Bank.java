@@ -67,6 +67,7 @@ public final class Bank {
      * {@code limits}.
      */
     public static CheckResult check(History history, Options options, CheckOptions limits) {
+        BankReads.refuseOtherReads(history);
         long start = System.nanoTime();
         CheckResult result = Doubts.applied(
                 decide(history, options, limits),

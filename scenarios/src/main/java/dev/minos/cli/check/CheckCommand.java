@@ -34,6 +34,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -272,7 +273,7 @@ public final class CheckCommand implements Callable<Integer> {
             if (peer != null) {
                 throw usage("--peer needs --bench.");
             }
-            CheckSession.Output output = new CheckSession.Output(out, err, json, witness);
+            CheckSession.Output output = new CheckSession.Output(out, err, json, witness, typed());
             List<String> skipped = skipped(files);
             CheckReport page = report == null ? null : new CheckReport(report, files, skipped);
             CheckSession session = new CheckSession(judge, output, page);
@@ -289,6 +290,14 @@ public final class CheckCommand implements Callable<Integer> {
             }
             return code;
         }
+    }
+
+    /** Returns the arguments of {@code minos}, as they were typed. */
+    private List<String> typed() {
+        return spec == null
+                ? Stream.concat(Stream.of("check"), paths.stream().map(Path::toString))
+                        .toList()
+                : spec.root().commandLine().getParseResult().originalArgs();
     }
 
     /** Returns a line for each scenario that was left out by a suite in or below the named directories. */

@@ -113,6 +113,7 @@ public final class CheckJson {
         if (modes.get(0).mode() == null) {
             measures(json, modes.get(0));
         }
+        reading(json, judged.reading());
         texts(json, "notes", judged.notes());
         if (judged.sources().isJoined()) {
             Stream<Integer> listed = modes.stream()
@@ -125,6 +126,16 @@ public final class CheckJson {
                             .put("line", place.line()));
         }
         return judged.isOfRun() ? withVerdict(json, judged.verdict()) : json;
+    }
+
+    private static void reading(ObjectNode json, @Nullable Reading reading) {
+        if (reading != null) {
+            ObjectNode read = json.putObject("reading").put("key", reading.key());
+            reading.unused().forEach(read.putArray("unused")::add);
+            texts(read, "unusedFunctions", reading.skipped());
+            reading.errors()
+                    .forEach(read.put("readsLeftOut", reading.readsLeftOut()).putObject("errors")::put);
+        }
     }
 
     /** Adds the outcome of a run, in the fields of {@code verdict.json}. */

@@ -13,8 +13,12 @@ import org.jspecify.annotations.Nullable;
 /** Checks files, and prints each result as soon as it and those before it are known. Instances are for one thread. */
 public record CheckSession(
         HistoryJudge judge, Output output, @Nullable CheckReport report) {
-    /** Where and how results are printed. */
-    public record Output(PrintWriter out, PrintWriter err, boolean json, boolean witness) {}
+    /**
+     * Where and how results are printed.
+     *
+     * @param command the arguments of {@code minos}, as they were typed
+     */
+    public record Output(PrintWriter out, PrintWriter err, boolean json, boolean witness, List<String> command) {}
 
     /** Returns the exit code. */
     public int run(List<Path> files) {
@@ -66,15 +70,24 @@ public record CheckSession(
         private static final long serialVersionUID = 1;
         private final int code;
 
+        private final transient List<String> details;
+
         Unchecked(String message, int code) {
+            this(message, code, List.of());
+        }
+
+        Unchecked(String message, int code, List<String> details) {
             super(message, null, false, false);
             this.code = code;
+            this.details = details;
         }
     }
 
     private JudgedHistory judged(Path file, List<Path> joined) throws Unchecked {
         try {
             return joined.isEmpty() ? judge.judge(file) : judge.judgeJoined(joined);
+        } catch (OwnerQuestion e) {
+            throw new Unchecked(String.valueOf(e.getMessage()), e.code(), e.lines(output.command()));
         } catch (HistoryFormatException e) {
             throw new Unchecked(String.valueOf(e.getMessage()), ExitCode.UNREADABLE_INPUT);
         } catch (IOException e) {
@@ -125,6 +138,7 @@ public record CheckSession(
             output.out().println(CheckJson.unreadable(file.toString(), sentence));
         }
         output.err().println("minos: " + sentence);
+        failure.details.forEach(new CheckText(output.err())::printPlain);
         if (report != null) {
             report.addUnchecked(file, sentence);
         }

@@ -30,6 +30,10 @@ public record CheckText(PrintWriter out) {
         String size = count(judged.operations(), "operation") + ", " + count(judged.keys(), "key");
         boolean isMissing = judged.isOfRun() && !Files.exists(judged.file());
         printPlain(name + ": " + (isMissing ? "no such file" : size + " (" + judged.format() + ")"));
+        Reading reading = judged.reading();
+        if (reading != null) {
+            printCut("  " + reading.line(judged.model()));
+        }
         for (String note : judged.notes()) {
             printPlain("  note: " + note);
         }
@@ -136,7 +140,7 @@ public record CheckText(PrintWriter out) {
      * Prints a line with its invisible characters replaced. A file's words can have characters that control the
      * terminal, or that reverse the rest of the line.
      */
-    private void printPlain(String line) {
+    void printPlain(String line) {
         out.println(INVISIBLE.matcher(line).replaceAll("?"));
     }
 

@@ -4,11 +4,11 @@ import dev.minos.checker.CheckOptions;
 import dev.minos.checker.internal.interpret.ModelChoice;
 import dev.minos.checker.internal.invariant.UnfitDataException;
 import dev.minos.checker.txn.MalformedTransactionException;
+import dev.minos.cli.support.ExitCode;
 import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.ReadOptions;
-import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.history.internal.guess.GuessingReader;
 import dev.minos.scenario.Conclusion;
@@ -96,6 +96,23 @@ public record HistoryJudge(
         }
     }
 
+    /** Returns why the file cannot be checked with its rules, or null if it can. A model refuses a history before it searches. */
+    @Nullable
+    String obstacle(HistoryFile source) throws IOException {
+        HistoryJudge brief = silent(
+                options.ignoringDoubts().withGracePeriod(Duration.ZERO).withTimeout(Duration.ofSeconds(1)),
+                Depth.TRIAL);
+        try {
+            History history = new GuessingReader(source).read(naming(), bytes -> {});
+            new ModelJudge(brief, source.file(), source.format(), null).of(history);
+            return null;
+        } catch (HistoryFormatException e) {
+            return "on line " + e.line() + ", " + e.problem();
+        } catch (IllegalArgumentException e) {
+            return e.getMessage();
+        }
+    }
+
     /**
      * Reads and checks one file. A pipe is copied first, because it can be read only once, and its beginning tells the
      * format.
@@ -153,7 +170,9 @@ public record HistoryJudge(
         HistoryFile source = new HistoryFile(content, reading, isRun ? List.of() : fields, joined);
         // A run's workload knows its operations by the names that it gave them.
         HistoryFile.Naming naming = isRun ? HistoryFile.Naming.AS_WRITTEN : naming();
-        History history = new GuessingReader(source).read(naming, progress.reading(Files.size(content)));
+        History history = isRun
+                ? new GuessingReader(source).read(naming, progress.reading(Files.size(content)))
+                : OwnerQuestion.read(this, source, file);
         Format format = source.format();
         RecordedRun run = isRun ? new RecordedRun(directory) : null;
         if (run != null && reading.timeUnit() != null) {
@@ -171,16 +190,19 @@ public record HistoryJudge(
         } catch (MalformedTransactionException e) {
             throw history.origin().sources().refusal(file.toString(), e.line(), String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
-            List<String> guess = run == null && HistoryFile.isHomeMade(format)
-                    ? new GuessingReader(source).guessLayout()
-                    : List.of();
-            boolean helps = !guess.isEmpty() && !attempt(content, joined, guess).isEmpty();
-            String problem = e.getMessage() + (helps ? FieldRule.advice(guess) : "");
+            String problem = String.valueOf(e.getMessage());
             long line = e instanceof UnfitDataException unfit ? unfit.lineIn(history) : 0;
-            if (line > 0) {
-                throw history.origin().sources().refusal(file.toString(), line, problem);
+            HistoryFormatException refusal =
+                    line > 0 ? history.origin().sources().refusal(file.toString(), line, problem) : null;
+            if (run == null) {
+                String message = refusal == null ? file + ": " + problem : String.valueOf(refusal.getMessage());
+                OwnerQuestion.ask(
+                        this, source, problem, message, refusal == null ? ExitCode.USAGE : ExitCode.UNREADABLE_INPUT);
             }
-            throw helps ? new IllegalArgumentException(problem, e) : e;
+            if (refusal != null) {
+                throw refusal;
+            }
+            throw e;
         }
         List<JudgedMode> modes = found.modes();
         List<String> notes = new ArrayList<>(history.notes());

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What was found of one file.
@@ -82,5 +83,11 @@ public record JudgedHistory(
             }
         }
         return ExitCode.AS_EXPECTED;
+    }
+
+    /** Returns how the file was read, or null if it is the history of a run, which has only one reading. */
+    @Nullable
+    Reading reading() {
+        return isOfRun ? null : Reading.of(history, model);
     }
 }

@@ -76,7 +76,8 @@ record ModelJudge(
             String known = modes.isEmpty() ? "the reads have no modes" : "their modes are " + String.join(", ", modes);
             throw new IllegalArgumentException("no read has the mode " + asked.mode() + "; " + known);
         }
-        List<JudgedMode> judged = new ArrayList<>(modes.isEmpty() ? List.of(judge(history, null, chosen)) : List.of());
+        List<JudgedMode> judged = new ArrayList<>(
+                modes.isEmpty() ? List.of(judge(models.split(history, chosen), null, chosen)) : List.of());
         for (String each : asked.mode() == null ? modes : List.of(asked.mode())) {
             judged.add(judge(history.withReadsOf(each), each, chosen));
         }
@@ -101,7 +102,7 @@ record ModelJudge(
         List<String> notes = new ArrayList<>(found.notes());
         Recognition bank = models.name() == null && model.equals("bank") ? Recognition.ofBank(history, models) : null;
         if (bank != null) {
-            notes.add(bank.note());
+            notes.addAll(bank.notes());
         }
         return new Results(model, found.keys(), List.of(only), notes);
     }

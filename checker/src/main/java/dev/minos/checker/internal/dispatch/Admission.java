@@ -1,8 +1,8 @@
 package dev.minos.checker.internal.dispatch;
 
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.ModelEngines;
 import dev.minos.checker.internal.generic.ModelHistory;
-import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
@@ -17,7 +17,7 @@ final class Admission {
 
     static <S> void refuseUnknown(
             Model<S> model, History history, ModelInput input, Partition partition, long deadlineNanos) {
-        IntPredicate refusable = ConfiguredModel.of(model).engines().refusable(history, partition);
+        IntPredicate refusable = ModelEngines.of(model).refusable(history, partition);
         boolean[] tried = new boolean[history.functions().size()];
         for (int op = 0; op < history.size() && System.nanoTime() - deadlineNanos <= 0; op++) {
             if (tried[history.function(op)] && !refusable.test(op)) {

@@ -8,9 +8,9 @@ import dev.minos.checker.Limit;
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;
 import dev.minos.checker.Verdict;
+import dev.minos.checker.internal.ModelEngines;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
-import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.internal.order.BlockOrder;
 import dev.minos.history.History;
@@ -45,8 +45,8 @@ public final class ClientOrderCheck {
 
     /** @param most {@code LITTLE} bounds the steps of each key */
     public static CheckResult check(History history, CheckOptions options, Verdict pass, Effort most) {
-        ClientOrderCheck orders = new ClientOrderCheck(
-                history, ConfiguredModel.of(options.model()).engines().specification(options));
+        ClientOrderCheck orders =
+                new ClientOrderCheck(history, ModelEngines.of(options.model()).specification(options));
         long start = System.nanoTime();
         Set<Integer> tried = ConcurrentHashMap.newKeySet();
         PartCheck.Decider decider = (part, budget, effort) -> {

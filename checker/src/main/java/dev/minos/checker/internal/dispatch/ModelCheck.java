@@ -8,6 +8,7 @@ import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.Limit;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.Engines;
+import dev.minos.checker.internal.ModelEngines;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
 import dev.minos.checker.internal.generic.ModelCounterexample;
@@ -163,7 +164,7 @@ public record ModelCheck<S>(
     }
 
     private Engines engines() {
-        return ConfiguredModel.of(model).engines();
+        return ModelEngines.of(model);
     }
 
     private int[] rows(int part) {
@@ -433,7 +434,7 @@ public record ModelCheck<S>(
     /** True if an explanation should name the initial state: the key was given one, or it consists of registers. */
     private boolean namesInitial(int part) {
         ConfiguredModel<S> configured = ConfiguredModel.of(model);
-        return engines().hasInnerKeys() || configured.values().of(PartCheck.key(history, partition, part)) != null;
+        return configured.hasInnerKeys() || configured.values().of(PartCheck.key(history, partition, part)) != null;
     }
 
     /** The order as operation numbers of the history. A drain appears once for each uninterrupted run of its steps. */

@@ -1,272 +1,194 @@
 package dev.minos.checker.internal.doubt;
 
-import static dev.minos.checker.Doubt.Kind.FIELDS;
-import static dev.minos.checker.Doubt.Kind.UNUSED_RESULTS;
-
 import dev.minos.checker.CheckResult;
 import dev.minos.checker.Doubt;
-import dev.minos.checker.Models;
 import dev.minos.checker.Validity;
-import dev.minos.checker.internal.doubt.HistoryFacts.Role;
-import dev.minos.checker.internal.doubt.WordReading.Meaning;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
-import dev.minos.history.Values;
 import dev.minos.history.internal.column.Ground;
+import dev.minos.history.internal.convention.Meaning;
+import dev.minos.history.internal.format.FieldRule;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Comparator;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches for meanings of unused words, and for a key, under which a violation disappears. Each step reads one word of
- * the present counterexample in another way. No step weakens an operation that the file or a word acknowledges.
- * Instances are for one thread.
- *
- * <p>The search may have to give up. Then the violation stands only if it remains when every operation with such a word
- * is indeterminate, which allows all that any of the readings does.
+ * Puts a violation in doubt if the whole history passes with unused fields as its key or its outcomes, and still tests
+ * something. The question is about the simplest such reading, and its answer has all the rules at once.
  */
 final class Acquittals {
-    private static final int MOST_TRIALS = 64;
-
     private final Question question;
-    private final History history;
-    private final HistoryFacts evidence;
-    private final List<WordReading> readings = new ArrayList<>();
-    private final Set<Set<WordReading>> tried = new HashSet<>();
 
-    /** True if some reading stands for several words, which may have different meanings. */
-    private boolean hasMergedWords;
-
-    /**
-     * Readings that put the violation in doubt.
-     *
-     * @param passes false if the search gave up there
-     */
-    private record Lead(List<WordReading> readings, boolean passes) {}
+    private final List<OutcomeReadings> outcomes;
 
     private Acquittals(Question question) {
         this.question = question;
-        this.history = question.history;
-        this.evidence = question.evidence();
-        if (!question.ignores(FIELDS)) {
-            for (FieldWords field : FieldWords.ofResponses(history)) {
-                Set<String> usual = field.usual(question);
-                if (!field.isContext(question, usual)) {
-                    // Free text, such as a message, says something by being there.
-                    boolean isFreeText = usual.equals(Set.of(""))
-                            && field.byWord(history, FieldWords.MOST_WORDS).isEmpty();
-                    suppose(isFreeText ? field.presence() : field, usual);
-                }
-            }
-            supposeTimeouts();
-        }
-        if (!question.ignores(UNUSED_RESULTS)) {
-            UnusedResults results = new UnusedResults(question);
-            BitSet refused = results.withOtherValue();
-            // Values that compare-and-sets found are many words, which would use up the trials one by one.
-            boolean areValues = refused.stream().anyMatch(op -> evidence.isWritten(history.result(op)));
-            FieldWords output = new FieldWords("output", false, results::word);
-            add(output, areValues ? refused : new BitSet(), Meaning.MISMATCH);
-            FieldWords codes = results.codes();
-            hasMergedWords = codes.byWord(history, MOST_TRIALS).isEmpty() && !results.areAllIdentifiers();
-            suppose(hasMergedWords ? codes.withRareWordsMerged(history) : codes, Set.of());
-            add(output, areValues ? new BitSet() : refused, Meaning.MISMATCH);
-        }
+        outcomes = new ArrayList<>(OutcomeReadings.of(question));
+        outcomes.removeIf(field -> isVacuous(field.words()));
+    }
+
+    /** A word that says what it means needs no further evidence, so only the others must leave something to test. */
+    private boolean isVacuous(List<WordReading> words) {
+        List<WordReading> unknown = words.stream().filter(word -> word.usualMeaning() == null).toList();
+        return !unknown.isEmpty() && Vacuity.isVacuous(question, WordReading.applyAll(unknown, question.history));
     }
 
     static @Nullable Doubt find(Question question) {
         Acquittals search = new Acquittals(question);
-        Lead lead = search.search(question::check, question.result);
-        if (lead != null) {
-            return search.ask(lead);
+        Doubt doubt = search.with(null);
+        if (doubt != null || question.ignores(Doubt.Kind.FIELDS)) {
+            return doubt;
         }
-        for (KeyReadings key : question.ignores(FIELDS) ? List.<KeyReadings>of() : KeyReadings.of(question)) {
-            CheckResult result = key.check(question.history);
-            if (!Question.isRefuted(result)) {
-                return key.ask(question.result, result.validity());
-            } else if (result.validity() == Validity.INVALID && search.search(key::check, result) != null) {
-                return key.ask(question.result, Validity.UNKNOWN);
-            }
-        }
-        return null;
+        return KeyReadings.of(question).stream()
+                .map(search::with)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
-    /**
-     * Returns a doubt about unused results if doubts about fields are ignored. Otherwise the rule that calls
-     * {@link #find} covers the results too.
-     */
+    /** Returns a doubt about results if those about fields are ignored. Otherwise {@link #find} has covered both. */
     static @Nullable Doubt ofResultsAlone(Question question) {
-        return question.ignores(FIELDS) ? find(question) : null;
-    }
-
-    private void suppose(FieldWords field, Set<String> usual) {
-        Map<String, BitSet> byWord = field.byWord(history, field.isUnused() ? FieldWords.MOST_WORDS : MOST_TRIALS);
-
-        Acknowledgements acknowledgements = new Acknowledgements(question, field, byWord, usual);
-        // A word that seems to acknowledge writes is the last one to ask about.
-        List<String> words = new ArrayList<>(byWord.keySet());
-        words.sort(Comparator.comparing(acknowledgements::isOfWrites));
-        for (String word : words) {
-            BitSet ops = Objects.requireNonNull(byWord.get(word));
-            boolean isUsual =
-                    usual.contains(word) || (word.isEmpty() && !field.isUnused() && !evidence.has(ops, Role.QUERY));
-            boolean acknowledges = isUsual || acknowledgements.isOfWrites(word);
-            boolean hasWrites = evidence.has(ops, Role.WRITE);
-            boolean hasQueries = evidence.has(ops, Role.QUERY);
-            // A write may report whether it found its key, too.
-            if (!hasWrites || acknowledges || (hasQueries && field.isUnused() && word.equals("false"))) {
-                supposeResponse(field, ops, isUsual, hasWrites);
-            }
-            boolean isAssumed = ops.stream().allMatch(op -> history.ground(op) == Ground.ASSUMED);
-            if (!acknowledges && isAssumed && (hasWrites || hasQueries) && (field.isUnused() || !word.isEmpty())) {
-                add(field, ops, Meaning.INFO);
-            } else if (!isUsual
-                    && (hasWrites ? !word.isEmpty() || !acknowledges : !hasQueries || isNoData(field, ops))) {
-                add(field, ops, Meaning.FAIL);
-            }
-        }
-    }
-
-    /** Returns whether the word is a result of queries that is unlike every written value, and so may be an error. */
-    private boolean isNoData(FieldWords field, BitSet ops) {
-        return !field.isUnused() && ops.stream().allMatch(evidence::returnsForeignWord);
-    }
-
-    /** Adds the readings in which a word that is no fault says what an operation found. */
-    private void supposeResponse(FieldWords field, BitSet ops, boolean isUsual, boolean hasWrites) {
-        int first = ops.nextSetBit(0);
-        BitSet compareAndSets = HistoryFacts.among(ops, op -> evidence.role(op) == Role.CAS);
-        // Each function may mean something else by a flag that is not set.
-        boolean isUnset = field.isUnused() && FieldWords.isUnset(field.at(first));
-        if (isUnset || compareAndSets.equals(ops)) {
-            add(field, compareAndSets, Meaning.MISMATCH);
-        }
-        if (!isUsual && !field.saysTimeout(first) && !compareAndSets.equals(ops)) {
-            BitSet withResult =
-                    HistoryFacts.among(ops, op -> evidence.role(op) == Role.QUERY && history.result(op) != Values.NULL);
-            add(field, isUnset || hasWrites ? withResult : ops, Meaning.ABSENT);
-        }
+        return question.ignores(Doubt.Kind.FIELDS) ? find(question) : null;
     }
 
     /**
-     * Adds the readings in which failed updates are indeterminate. A flag of success is false after a timeout too. An
-     * error tells such operations from the other failures.
+     * Returns the result of a violation that stands. Its counterexample does not rest on a word that may have another meaning,
+     * if there is one that does not. Events that state their outcomes keep the counterexample that Knossos would give.
      */
-    private void supposeTimeouts() {
-        BitSet failed = evidence.where(op -> history.ground(op) == Ground.FLAG && history.outcome(op) == Outcome.FAIL);
-        FieldWords errors = new FieldWords("error", false, history::error);
-        for (BitSet ops : ErrorShapes.groups(history, errors, failed, FieldWords.MOST_WORDS)) {
-            boolean hasError = history.error(ops.nextSetBit(0)) != null;
-            if (evidence.has(ops, Role.WRITE) || (hasError && evidence.has(ops, Role.DELETE))) {
-                add(hasError ? errors : FieldWords.FALSE_OUTCOME, ops, Meaning.INFO);
+    static CheckResult bestProof(Question question) {
+        History history = question.history;
+        List<WordReading> words = words(OutcomeReadings.of(question));
+        BitSet cited = words.isEmpty() ? new BitSet() : question.facts.cited(question.result);
+        if (words.stream()
+                .flatMapToInt(word -> word.ops().stream())
+                .noneMatch(
+                        op -> cited.get(op) && (history.origin().isOfRows() || history.ground(op) != Ground.STATED))) {
+            return question.result;
+        }
+        CheckResult other = question.explain(WordReading.applyAll(words, history));
+        return other.validity() == Validity.INVALID ? other : question.result;
+    }
+
+    private static List<WordReading> words(List<OutcomeReadings> fields) {
+        return fields.stream().flatMap(field -> field.words().stream()).toList();
+    }
+
+    /** Searches with this key, or with the history's own if it is null. */
+    private @Nullable Doubt with(@Nullable KeyReadings key) {
+        if (key == null && outcomes.isEmpty()) {
+            return null;
+        }
+        // No reading permits more than all of them together. Each that the pass does not need is then left out.
+        List<OutcomeReadings> needed = outcomes;
+        CheckResult trial = check(key, words(needed));
+        for (int i = outcomes.size() - 1; i >= 0 && trial.validity() == Validity.VALID; i--) {
+            List<OutcomeReadings> fewer = new ArrayList<>(needed);
+            fewer.remove(i);
+            if ((key != null || !fewer.isEmpty()) && check(key, words(fewer)).validity() == Validity.VALID) {
+                needed = fewer;
             }
         }
+        boolean stands = Question.isRefuted(trial) || (!needed.isEmpty() && isVacuous(words(needed)));
+        return stands ? null : ask(key, words(needed), trial.validity());
     }
 
-    private void add(FieldWords field, BitSet ops, Meaning meaning) {
-        if (!ops.isEmpty()) {
-            readings.add(new WordReading(question, field, ops, meaning));
-        }
+    private CheckResult check(@Nullable KeyReadings key, List<WordReading> words) {
+        History read = WordReading.applyAll(words, question.history);
+        return key == null ? question.check(read) : key.check(read);
     }
 
-    /** Returns the readings that put the violation in doubt, or null if it remains under all readings. */
-    private @Nullable Lead search(Function<History, CheckResult> check, CheckResult violation) {
-        tried.clear();
-        Lead lead = explain(check, history, violation, List.of());
-        if (lead == null && hasMergedWords && !readings.isEmpty()) {
-            lead = new Lead(readings, false);
-        }
-        if (lead == null || lead.passes) {
-            return lead;
-        }
-        History weakest = history.rewritten(
-                columns -> readings.forEach(one -> one.as(Meaning.INFO).apply(columns)));
-        return check.apply(weakest).validity() == Validity.INVALID ? null : lead;
+    /** Returns the readings in which each word that no write has is a response, as such words mostly are. */
+    private List<WordReading> asResponses(List<WordReading> words) {
+        return words.stream()
+                .map(word -> {
+                    if (word.meaning() != Meaning.INFO
+                            || question.facts.has(word.ops(), HistoryFacts.Role.WRITE)
+                            || word.usualMeaning() != null) {
+                        return word;
+                    }
+                    boolean isOfCas =
+                            word.ops().stream().allMatch(op -> question.facts.role(op) == HistoryFacts.Role.CAS);
+                    return word.as(isOfCas ? Meaning.MISMATCH : Meaning.ABSENT);
+                })
+                .toList();
     }
 
-    /**
-     * Extends the readings that were {@code made} until the history passes or a limit is reached. Returns null if
-     * neither happens.
-     */
-    private @Nullable Lead explain(
-            Function<History, CheckResult> check, History read, CheckResult result, List<WordReading> made) {
-        if (result.validity() != Validity.INVALID || readings.isEmpty()) {
-            return Question.isRefuted(result) ? null : new Lead(made, result.validity() == Validity.VALID);
+    private Doubt ask(@Nullable KeyReadings key, List<WordReading> words, Validity then) {
+        Doubt.Answer yes = answer(key, words, then);
+        if (key != null) {
+            return question.ask(
+                    Doubt.Kind.FIELDS,
+                    key.text(),
+                    key.evidence(),
+                    yes,
+                    denial(key.parts().get(0)));
         }
-        BitSet cited = evidence.cited(result);
-        for (WordReading next : readings) {
-            List<WordReading> more =
-                    Stream.concat(made.stream(), Stream.of(next)).toList();
-            // Only the counterexample of a register names all that it needs, except for a write that seemed to fail.
-            boolean matters = next.ops().intersects(cited)
-                    || !Models.register(question.options.model())
-                    || question.model() == null
-                    || history.outcome(next.ops().nextSetBit(0)) == Outcome.FAIL;
-            if (matters
-                    && made.stream()
-                            .noneMatch(one -> one.ops().intersects(next.ops())
-                                    && one.field().equals(next.field()))
-                    && keepsACas(more)
-                    && tried.add(Set.copyOf(more))) {
-                if (tried.size() > MOST_TRIALS) {
-                    return new Lead(more, false);
-                }
-                History other = next.applyTo(read);
-                Lead found = explain(check, other, check.apply(other), more);
-                if (found != null) {
-                    return found;
-                }
+        BitSet cited = question.facts.cited(question.result);
+        WordReading shown = words.stream()
+                .filter(word -> word.ops().intersects(cited))
+                .findFirst()
+                .orElse(words.get(0));
+        FieldWords field = shown.field();
+        int op = shown.shown(cited);
+        String text = "does " + field.subject(op) + " say how the operation ended";
+        String evidence =
+                shown.evidence(op) + "; a rule may say ok, fail (no effect), info (unknown), absent or mismatch";
+        List<Doubt.Answer> answers = new ArrayList<>(List.of(yes));
+        // Ignoring a field that may also be the key would convict a correct store.
+        for (KeyReadings other : field.isUnused() ? KeyReadings.of(question) : List.<KeyReadings>of()) {
+            if (other.isOnly(field) && other.check(question.history).validity() == Validity.VALID) {
+                text += ", or " + other.text().replaceFirst("\\?$", "");
+                answers.add(answer(other, List.of(), Validity.VALID));
             }
         }
-        return null;
+        answers.add(new Doubt.Answer(denial(field), Validity.INVALID));
+        return new Doubt(field.kind(), Validity.INVALID, evidence, text + "?", answers);
     }
 
-    /**
-     * Returns whether the readings leave a cas that succeeded, where one is needed. A word that only compare-and-sets
-     * have may mean a failure only if another word is left for their successes.
-     */
-    private boolean keepsACas(List<WordReading> made) {
-        BitSet left = evidence.where(op -> history.outcome(op) == Outcome.OK && evidence.role(op) == Role.CAS);
-        made.forEach(reading -> left.andNot(reading.ops()));
-        return !left.isEmpty()
-                || made.stream()
-                        .noneMatch(one -> one.meaning() == Meaning.FAIL
-                                && one.ops().stream().allMatch(op -> evidence.role(op) == Role.CAS));
-    }
-
-    /**
-     * Returns the doubt for a lead. It asks about one word at a time, so that each answer is true or false as a whole.
-     */
-    private Doubt ask(Lead lead) {
-        WordReading first = lead.readings.get(0);
-        Validity then = lead.passes && lead.readings.size() == 1 ? Validity.VALID : Validity.UNKNOWN;
-        int op = first.shown(question.result);
-        boolean isResult =
-                first.field().name().equals("output") && !first.field().isUnused();
-        Doubt.Kind kind = isResult ? UNUSED_RESULTS : FIELDS;
-        boolean dropsResponse = isResult
-                ? first.meaning() == Meaning.FAIL && evidence.role(op) == Role.QUERY
-                : first.meaning() == Meaning.INFO;
-        if (dropsResponse
-                && history.outcome(op) == Outcome.OK
-                && !evidence.has(first.ops(), Role.WRITE)
-                && !first.field().saysTimeout(op)) {
-            // A word that no write shares is more often a response than a fault.
-            WordReading absent = first.as(Meaning.ABSENT);
-            var answers = List.of(
-                    new Doubt.Answer(absent.action(op), absent.check().validity()),
-                    new Doubt.Answer(first.action(op), then));
-            return new Doubt(kind, Validity.INVALID, first.evidence(op), absent.text(op), answers);
+    /** Returns the answer that states a key and these words, with a gap for each word that only the user can explain. */
+    private Doubt.Answer answer(@Nullable KeyReadings key, List<WordReading> weakest, Validity then) {
+        if (key != null && !key.canBeStated()) {
+            return new Doubt.Answer("record it as the key of every operation", Validity.UNKNOWN);
         }
-        Meaning asRead = history.outcome(op) == Outcome.OK ? Meaning.OK : Meaning.FAIL;
-        return first.ask(kind, question.result, then, first.denial(kind, asRead));
+        List<WordReading> responses = asResponses(weakest);
+        boolean fit = responses.equals(weakest) || check(key, responses).validity() == Validity.VALID;
+        History read = WordReading.applyAll(weakest, question.history);
+        Set<Integer> acknowledged = IntStream.range(0, read.size())
+                .filter(op -> read.outcome(op) == Outcome.OK)
+                .mapToObj(read::function)
+                .collect(Collectors.toSet());
+        Set<String> rules = new LinkedHashSet<>(key == null ? List.of() : List.of(key.rule()));
+        for (int i = 0; i < weakest.size(); i++) {
+            WordReading word = (fit ? responses : weakest).get(i);
+            if (word.rules().isEmpty()) {
+                return new Doubt.Answer(word.action(), Validity.UNKNOWN);
+            }
+            boolean isGap = !word.equals(responses.get(i)) || mayAcknowledge(word, acknowledged);
+            word.rules().forEach(rule -> rules.add(isGap ? rule.replaceFirst("\\w+", FieldRule.GAP) : rule));
+        }
+        rules.removeIf(rule -> rule.startsWith("info=error:") && rules.contains("info=error"));
+        boolean hasGaps = rules.stream().anyMatch(rule -> rule.startsWith(FieldRule.GAP));
+        return new Doubt.Answer(FieldRule.option(List.copyOf(rules)), hasGaps ? Validity.UNKNOWN : then);
+    }
+
+    /** Returns whether the word is one of those of a function that has no other success. */
+    private boolean mayAcknowledge(WordReading word, Set<Integer> acknowledged) {
+        History history = question.history;
+        return word.meaning() == Meaning.INFO
+                && word.ops().stream()
+                        .anyMatch(op ->
+                                history.outcome(op) == Outcome.OK && !acknowledged.contains(history.function(op)));
+    }
+
+    private String denial(FieldWords field) {
+        return field.isUnused()
+                ? FieldRule.option(List.of("ignore=" + field.name()))
+                : field.kind().option();
     }
 }

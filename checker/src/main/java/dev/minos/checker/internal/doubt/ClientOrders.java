@@ -25,11 +25,11 @@ final class ClientOrders {
     static CheckResult decide(Question question) {
         History history = question.history;
         EqualTimes ties = history.equalTimes();
+        if (ties == null || ties.dropped().isEmpty()) {
+            return question.result;
+        }
         // The dependency graph of transactions has the order of every client.
-        if (ties == null
-                || ties.dropped().isEmpty()
-                || question.guarantee == Doubts.Guarantee.ISOLATION
-                || question.result.validity() != Validity.VALID) {
+        if (question.guarantee == Doubts.Guarantee.ISOLATION || question.result.validity() != Validity.VALID) {
             return question.result;
         }
         ConfiguredModel<?> model = question.model();
@@ -62,7 +62,7 @@ final class ClientOrders {
         if (isProved || (constrained != null && constrained.validity() != Validity.UNKNOWN)) {
             return constrained == null ? question.result : constrained;
         }
-        String cause = question.brief().timeout().toMillis() > 1
+        String cause = !question.trials.isOver()
                 ? "no order was found that keeps the order of them all; record finer times"
                 : "the time ran out in the search for an order that keeps the order of them all; raise --timeout, or"
                         + " record finer times";

@@ -22,7 +22,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every check ends here: if another plausible reading of the input would reverse the verdict, the verdict is unknown.
+ * Every check ends here: if there is evidence for another reading that reverses the verdict, the verdict is unknown.
  * The first doubt counts, so those that an option settles come first. What only a checker's own pass over the history
  * finds, it raises itself with {@link #raise}.
  */
@@ -64,18 +64,21 @@ public final class Doubts {
             Rule.of(TORN_LINE, INVALID, TornLines::explain),
             Rule.of(OBJECT_IDENTITIES, INVALID, UnusedEvidence::identities),
             new Rule(FIELDS, INVALID, FileReadings::reverse),
+            new Rule(FIELDS, INVALID, FileReadings::otherResult),
             Rule.of(FIELDS, INVALID, FileReadings::mergedNames),
             Rule.of(FIELDS, INVALID, Vacuity::noValue),
+            new Rule(FIELDS, INVALID, FileReadings::partialKeys),
             new Rule(FIELDS, INVALID, Acquittals::find),
             new Rule(UNUSED_RESULTS, INVALID, Acquittals::ofResultsAlone),
+            new Rule(FIELDS, INVALID, Stacks::ofViolation),
             new Rule(FIELDS, VALID, FileReadings::reverse),
-            new Rule(FIELDS, VALID, KeyReadings::ofPass),
-            new Rule(FIELDS, VALID, CounterResults::ofPass),
-            new Rule(FIELDS, VALID, Acknowledgements::ofFields),
+            new Rule(FIELDS, VALID, FileReadings::partialKeys),
             Rule.of(FIELDS, VALID, FileReadings::unexplained),
-            new Rule(FAILED_OPERATIONS, VALID, FailedOperations::responses),
-            Rule.of(FAILED_OPERATIONS, VALID, FailedOperations::withheld),
-            new Rule(UNUSED_RESULTS, VALID, UnusedResults::unexplained),
+            new Rule(FAILED_OPERATIONS, VALID, UnheardResponses::ofErrors),
+            new Rule(FIELDS, VALID, UnheardResponses::ofFields),
+            new Rule(UNUSED_RESULTS, VALID, UnheardResponses::ofResults),
+            Rule.of(UNUSED_RESULTS, VALID, UnusedResults::valueInCompletion),
+            new Rule(UNUSED_RESULTS, VALID, UnusedResults::previousValues),
             Rule.of(UNUSED_RESULTS, VALID, UnusedEvidence::foreignRelease),
             Rule.of(UNUSED_RESULTS, VALID, UnusedEvidence::fallingNumbers),
             Rule.of(TOLERATED_ANOMALIES, VALID, UnusedEvidence::duplicates),
@@ -109,7 +112,7 @@ public final class Doubts {
                 return question.result.withDoubt(doubt);
             }
         }
-        return question.result;
+        return question.isViolated() ? Acquittals.bestProof(question) : question.result;
     }
 
     /**

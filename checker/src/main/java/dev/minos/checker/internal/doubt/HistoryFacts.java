@@ -1,10 +1,6 @@
 package dev.minos.checker.internal.doubt;
 
 import dev.minos.checker.CheckResult;
-import dev.minos.checker.internal.model.AppendModel;
-import dev.minos.checker.internal.model.ConfiguredModel;
-import dev.minos.checker.internal.model.QueueModel;
-import dev.minos.checker.internal.model.RegisterModel;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -15,20 +11,13 @@ import dev.minos.history.internal.format.FieldRule;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a history itself shows about its operations, whatever words it uses. Nothing is computed in advance. Instances
- * are for one thread.
- */
+/** What a history itself shows about its operations. Nothing is computed in advance. Instances are for one thread. */
 final class HistoryFacts {
     /** What an operation can learn. A write is any update that succeeds whatever the state is. */
     enum Role {
@@ -39,22 +28,19 @@ final class HistoryFacts {
     }
 
     private static final int MOST_CITED = 3;
-    private static final int LONGEST_WORD = 100;
 
     private final History history;
-    private final @Nullable ConfiguredModel<?> model;
     private final BitSet written = new BitSet();
     private final BitSet read = new BitSet();
-    private @Nullable Set<String> writtenKinds;
+    private int[] firstWrites = {};
 
-    HistoryFacts(History history, @Nullable ConfiguredModel<?> model) {
+    HistoryFacts(History history) {
         this.history = history;
-        this.model = model;
     }
 
     Role role(int op) {
-        return switch (Functions.standard(history.f(op))) {
-            case Operation.READ, "dequeue", "drain" -> Role.QUERY;
+        return switch (Functions.spelled(history.f(op))) {
+            case Operation.READ, "dequeue", "drain", "contains" -> Role.QUERY;
             case Operation.CAS -> Role.CAS;
             case Operation.DELETE -> Role.DELETE;
             case "txn" -> Functions.onlyReads(history.values().get(history.argument(op))) ? Role.QUERY : Role.WRITE;
@@ -67,138 +53,57 @@ final class HistoryFacts {
     }
 
     BitSet where(IntPredicate test) {
-        return IntStream.range(0, history.size()).filter(test).collect(BitSet::new, BitSet::set, BitSet::or);
+        BitSet ops = new BitSet();
+        for (int op = 0, size = history.size(); op < size; op++) {
+            if (test.test(op)) {
+                ops.set(op);
+            }
+        }
+        return ops;
     }
 
     static BitSet among(BitSet ops, IntPredicate test) {
         return ops.stream().filter(test).collect(BitSet::new, BitSet::set, BitSet::or);
     }
 
-    /** Returns whether a query returned nil, or the steps that it was invoked with. */
+    @Nullable
+    Object result(int op) {
+        return history.values().get(history.result(op));
+    }
+
+    boolean isAnsweredQuery(int op) {
+        return history.outcome(op) == Outcome.OK && role(op) == Role.QUERY;
+    }
+
+    /** Returns whether the operation is a successful query that returned nil, or the steps that it was invoked with. */
     boolean findsNothing(int op) {
+        if (!isAnsweredQuery(op)) {
+            return false;
+        }
         return history.result(op) == Values.NULL
-                || (history.result(op) == history.argument(op)
-                        && Functions.onlyReads(history.values().get(history.result(op))));
+                || (history.result(op) == history.argument(op) && Functions.onlyReads(result(op)));
     }
 
-    /**
-     * Returns whether the operation is a successful query whose result is neither empty, zero nor a
-     * {@linkplain #returnsWord word}.
-     */
+    /** Returns whether the operation is a successful query whose result is neither empty nor zero. */
     boolean returnsData(int op) {
-        if (history.outcome(op) != Outcome.OK || role(op) != Role.QUERY || findsNothing(op)) {
+        if (!isAnsweredQuery(op) || findsNothing(op)) {
             return false;
         }
-        Object result = history.values().get(history.result(op));
-        return result instanceof Collection || (FieldRule.isSet(result) && !returnsWord(op));
+        return result(op) instanceof Collection || FieldRule.isSet(result(op));
     }
 
-    /** Returns whether a query returned something that nothing wrote, and that is unlike what was written. */
-    boolean returnsWord(int op) {
-        Object base = model == null ? null : model.base();
-        boolean readsScalars =
-                base instanceof RegisterModel || base instanceof AppendModel || base instanceof QueueModel;
-        Object result = !readsScalars || isWritten(history.result(op))
-                ? null
-                : history.values().get(history.result(op));
-        if (result == null
-                || written.isEmpty()
-                || result instanceof Collection
-                || result instanceof Map
-                || model == null) {
-            return false;
-        }
-        String text = FieldRule.text(result);
-        boolean appends = model.base() instanceof AppendModel;
-        if (writtenKinds == null) {
-            writtenKinds = written.stream()
-                    .mapToObj(value -> FieldRule.text(history.values().get(value)))
-                    .map(value -> appends ? value : kind(value.isEmpty() ? "0" : value))
-                    .collect(Collectors.toCollection(HashSet::new));
-        }
-        Set<String> kinds = writtenKinds;
-        if (appends) {
-            // Appended text begins or ends with something that was written.
-            return text.length() < LONGEST_WORD
-                    && IntStream.rangeClosed(1, text.length())
-                            .noneMatch(
-                                    n -> kinds.contains(text.substring(0, n)) || kinds.contains(text.substring(n - 1)));
-        }
-        boolean isWord = isUnlikeWritten(text) || text.matches("\\D{2,}");
-        return isWord && !model.values().all().contains(result);
-    }
-
-    /**
-     * Returns whether a query returned a word that is no damaged value either, since its characters are of another
-     * kind.
-     */
-    boolean returnsForeignWord(int op) {
-        return returnsWord(op)
-                && model != null
-                && !(model.base() instanceof AppendModel)
-                && isUnlikeWritten(FieldRule.text(history.values().get(history.result(op))));
-    }
-
-    private boolean isUnlikeWritten(String text) {
-        return writtenKinds != null
-                && !writtenKinds.contains(kind(text))
-                && !kind(text).equals("a0");
-    }
-
-    /**
-     * Returns whether a key outlives one of these operations: it was updated before, and a later query returns data
-     * that no write in between explains. So that operation did not find the key lost.
-     */
-    boolean isOutlived(BitSet ops) {
-        // The arrays hold, by key, when it got its content, and when the first of these operations after that ended. A
-        // 0 stands for never.
-        int[] updated = new int[history.keys().size() + 1];
-        int[] suspected = new int[updated.length];
-        Set<List<Integer>> indeterminate = new HashSet<>();
-        for (int op = 0; op < history.size(); op++) {
-            int key = history.key(op) + 1;
-            Role role = role(op);
-            if (ops.get(op) && role != Role.WRITE) {
-                boolean isFirst = suspected[key] == 0 && updated[key] > 0 && updated[key] < history.invoked(op);
-                suspected[key] = isFirst && history.ended(op) != History.NEVER ? history.ended(op) : suspected[key];
-            } else if (role == Role.QUERY) {
-                if (suspected[key] > 0
-                        && suspected[key] < history.invoked(op)
-                        && returnsData(op)
-                        && !indeterminate.contains(List.of(key, history.result(op)))) {
-                    return true;
+    /** Returns whether the operation ended before any write of its key began that may have taken effect. */
+    boolean precedesAllWrites(int op) {
+        if (firstWrites.length == 0) {
+            firstWrites = new int[history.keys().size() + 1];
+            Arrays.fill(firstWrites, History.NEVER);
+            for (int write = history.size() - 1; write >= 0; write--) {
+                if (role(write) == Role.WRITE && history.outcome(write) != Outcome.FAIL) {
+                    firstWrites[history.key(write) + 1] = history.invoked(write);
                 }
-            } else if (history.outcome(op) == Outcome.OK) {
-                boolean replaces = history.f(op).equals(Operation.WRITE);
-                if (replaces || updated[key] == 0) {
-                    updated[key] = Math.max(updated[key], history.completed(op));
-                    suspected[key] = 0;
-                }
-            } else if (history.outcome(op) == Outcome.INFO && history.f(op).equals(Operation.WRITE)) {
-                indeterminate.add(List.of(key, history.argument(op)));
             }
         }
-        return false;
-    }
-
-    /** Returns those of the operations that ended before any write or cas of their key began. */
-    BitSet beforeAnyWrite(BitSet ops) {
-        int[] firstWrite = new int[history.keys().size() + 1];
-        Arrays.fill(firstWrite, Integer.MAX_VALUE);
-        for (int op = history.size() - 1; op >= 0; op--) {
-            if ((role(op) == Role.WRITE || role(op) == Role.CAS) && history.outcome(op) != Outcome.FAIL) {
-                firstWrite[history.key(op) + 1] = history.invoked(op);
-            }
-        }
-        return among(ops, op -> history.completed(op) < firstWrite[history.key(op) + 1]);
-    }
-
-    /** Returns which of letters, digits, spaces and a sign a text has. */
-    static String kind(String text) {
-        return (text.startsWith("-") ? "-" : "")
-                + (text.chars().anyMatch(Character::isLetter) ? "a" : "")
-                + (text.chars().anyMatch(Character::isDigit) ? "0" : "")
-                + (text.contains(" ") ? " " : "");
+        return history.ended(op) < firstWrites[history.key(op) + 1];
     }
 
     boolean isWritten(int value) {
@@ -213,9 +118,15 @@ final class HistoryFacts {
     }
 
     private void scan() {
-        for (int op = read.isEmpty() ? 0 : history.size(); op < history.size(); op++) {
-            boolean isQuery = role(op) == Role.QUERY;
-            (isQuery ? read : written).set(isQuery ? history.result(op) : history.argument(op));
+        if (read.get(Values.NULL)) {
+            return;
+        }
+        for (int op = 0; op < history.size(); op++) {
+            if (role(op) == Role.QUERY) {
+                read.set(history.result(op));
+            } else {
+                written.set(history.argument(op));
+            }
         }
         read.set(Values.NULL);
     }

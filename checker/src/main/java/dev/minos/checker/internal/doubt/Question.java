@@ -9,38 +9,24 @@ import dev.minos.checker.Validity;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.history.History;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A history with its verdict as read, and the means to check it again in another reading. Instances are for one thread.
- */
+/** A history with its verdict as read, and the means to check it in another reading. Instances are for one thread. */
 final class Question {
-    /**
-     * The least time for the trials of a violation, which get a multiple of its check's time if that is longer. The
-     * trials of a pass get the whole timeout.
-     */
-    private static final Duration LEAST = Duration.ofSeconds(5);
-
-    private static final int FACTOR = 3;
-
     /** The time to minimize what refutes a pass. A question cites that, so it must not depend on where the clock stops. */
     private static final Duration MINIMIZING = Duration.ofSeconds(1);
-
-    private static final CheckResult UNFIT = CheckResult.unknown("the reading does not fit the model");
 
     final History history;
     final CheckOptions options;
     final Doubts.Guarantee guarantee;
     final CheckResult result;
-
+    final Trials trials;
+    final HistoryFacts facts;
     private final Doubts.Check check;
-    private final Duration checking;
-    private final long startNanos = System.nanoTime();
-    private @Nullable HistoryFacts evidence;
 
+    /** Asks about a result that took so long. The trials of a pass get the whole timeout. */
     Question(
             History history,
             CheckOptions options,
@@ -53,7 +39,29 @@ final class Question {
         this.guarantee = guarantee;
         this.check = check;
         this.result = result;
-        this.checking = checking;
+        facts = new HistoryFacts(history);
+        // What an invariant only tolerates speaks against a pass in another reading too.
+        CheckOptions ofPass = options.ignoring(Doubt.Kind.ofReading()).ignoring(Doubt.Kind.NOTHING_OBSERVED);
+        trials = isViolated()
+                ? new Trials(
+                        options.ignoringDoubts().withGracePeriod(Duration.ZERO),
+                        Trials.allowance(Trials.LEAST, checking))
+                : new Trials(ofPass.withGracePeriod(MINIMIZING), options.timeout());
+    }
+
+    private Question(Question asRead, History history) {
+        this.history = history;
+        options = asRead.options;
+        guarantee = asRead.guarantee;
+        check = asRead.check;
+        trials = asRead.trials;
+        facts = new HistoryFacts(history);
+        result = asRead.check(history);
+    }
+
+    /** Returns this question for another reading of the history. */
+    Question about(History other) {
+        return new Question(this, other);
     }
 
     boolean isViolated() {
@@ -64,11 +72,6 @@ final class Question {
         return options.ignoredDoubts().contains(kind);
     }
 
-    HistoryFacts evidence() {
-        evidence = evidence == null ? new HistoryFacts(history, model()) : evidence;
-        return evidence;
-    }
-
     /** Returns the model of the check, or null for a check of transactions. */
     @Nullable
     ConfiguredModel<?> model() {
@@ -76,42 +79,29 @@ final class Question {
         return hasModel ? ConfiguredModel.of(options.model()) : null;
     }
 
+    /** Returns whether the model, without its settings, is of this class. */
+    boolean isOf(Class<?> object) {
+        ConfiguredModel<?> model = model();
+        return model != null && object.isInstance(model.base());
+    }
+
     boolean hasOwnModel() {
         ConfiguredModel<?> model = model();
         return model != null && !model.isBuiltIn();
     }
 
-    /** Returns the options for one trial, which raises no doubts of its own. */
-    CheckOptions brief() {
-        Duration left = options.timeout().minusNanos(System.nanoTime() - startNanos);
-        Duration wanted = isViolated() ? Collections.max(List.of(LEAST, checking.multipliedBy(FACTOR))) : left;
-        Duration limit = Collections.max(List.of(Collections.min(List.of(left, wanted)), Duration.ofMillis(1)));
-        // What an invariant only tolerates speaks against a pass in another reading too.
-        CheckOptions quiet = isViolated()
-                ? options.ignoringDoubts()
-                : options.ignoring(Doubt.Kind.ofReading()).ignoring(Doubt.Kind.NOTHING_OBSERVED);
-        return quiet.withEngine(Engine.AUTO)
-                .withGracePeriod(isViolated() ? Duration.ZERO : MINIMIZING)
-                .withTimeout(limit);
+    /** Checks another reading of the history. */
+    CheckResult check(History other) {
+        return trials.run(limits -> withStatedResults(check.apply(other, limits), other, limits));
     }
 
-    /**
-     * Checks another reading of the history. A reading that does not fit the model is unknown, because the user's file
-     * is not to blame for it.
-     */
-    CheckResult check(History other) {
-        try {
-            return withStatedResults(check.apply(other, brief()), other, brief());
-        } catch (IllegalArgumentException unfit) {
-            return UNFIT;
-        } catch (OutOfMemoryError e) {
-            return CheckResult.unknown(e.toString());
-        }
+    CheckResult check(History other, Model<?> model) {
+        return trials.run(limits -> check.apply(other, limits.withModel(model)));
     }
 
     /** Returns whether a trial leaves the violation standing. A trial that reached a limit does not. */
     static boolean isRefuted(CheckResult trial) {
-        return trial.validity() == Validity.INVALID || trial.equals(UNFIT);
+        return trial.validity() == Validity.INVALID || trial.equals(Trials.UNFIT);
     }
 
     /** Checks a pass again if the fast engines have left out results whose meaning the user has stated. */
@@ -123,13 +113,8 @@ final class Question {
         return checked.validity() == Validity.VALID ? plain : checked;
     }
 
-    /** Returns this question for another reading of the history. */
-    Question about(History other) {
-        return new Question(other, options, guarantee, check, check(other), checking);
-    }
-
     CheckResult withClientOrders(boolean isBrief) {
-        return check.withClientOrders(history, brief(), Objects.requireNonNull(result.verdict()), isBrief);
+        return check.withClientOrders(history, trials.limits(), Objects.requireNonNull(result.verdict()), isBrief);
     }
 
     /** Checks another reading with the user's own limits, for a result that is shown. */
@@ -137,19 +122,10 @@ final class Question {
         return withStatedResults(check.apply(other, options), other, options);
     }
 
-    CheckResult check(History other, Model<?> model) {
-        return check.apply(other, brief().withModel(model));
-    }
-
     /** Returns a doubt about the verdict as read. The other verdict follows if the answer is yes. */
     Doubt ask(Doubt.Kind kind, String question, String evidence, Doubt.Answer yes, String no) {
-        Validity asRead = result.validity();
         boolean isVacuous = !isViolated() && Vacuity.noRead(this) != null;
-        return new Doubt(
-                kind,
-                asRead,
-                evidence,
-                question,
-                List.of(yes, new Doubt.Answer(no, isVacuous ? Validity.UNKNOWN : asRead)));
+        var denial = new Doubt.Answer(no, isVacuous ? Validity.UNKNOWN : result.validity());
+        return new Doubt(kind, result.validity(), evidence, question, List.of(yes, denial));
     }
 }

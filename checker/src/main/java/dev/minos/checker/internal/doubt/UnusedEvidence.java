@@ -1,5 +1,6 @@
 package dev.minos.checker.internal.doubt;
 
+import dev.minos.checker.internal.ModelEngines;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.MutexModel;
 import dev.minos.checker.internal.model.RegisterModel;
@@ -30,6 +31,9 @@ final class UnusedEvidence {
     private static final Pattern TOKEN = Pattern.compile("(?i)fenc|token");
     private static final String OWN_MODEL = "; to check that, use --model CLASS (docs/guides/write-a-model.md)";
 
+    /** Tokens fall in fewer than one of so many results. */
+    private static final int FEW = 8;
+
     private UnusedEvidence() {}
 
     /** Clojure prints an array as {@code #object["[B" 0x712ca57b "[B@712ca57b"]}. */
@@ -54,21 +58,21 @@ final class UnusedEvidence {
 
     static @Nullable String duplicates(Question question) {
         ConfiguredModel<?> model = question.model();
-        List<String> found = model == null ? List.of() : model.engines().warnings(question.history);
+        List<String> found = model == null ? List.of() : ModelEngines.of(model).warnings(question.history);
         return found.isEmpty() ? null : found.get(0);
     }
 
     static @Nullable String fallingNumbers(Question question) {
         History history = question.history;
-        boolean isLock = isOf(question, MutexModel.class);
+        boolean isLock = question.isOf(MutexModel.class);
         IntToLongFunction number = isLock ? op -> token(history, op) : history::version;
-        List<int[]> falls = isLock || isOf(question, RegisterModel.class) ? falls(history, number) : List.of();
+        List<int[]> falls = isLock || question.isOf(RegisterModel.class) ? falls(history, number) : List.of();
         if (falls.isEmpty() || (isLock && areNoTokens(history, falls.size()))) {
             return null;
         }
         int[] fall = falls.get(0);
-        return question.evidence().name(fall[1]) + " returned the " + (isLock ? "fencing token " : "version ")
-                + number.applyAsLong(fall[1]) + " after " + question.evidence().name(fall[0]) + " had returned "
+        return question.facts.name(fall[1]) + " returned the " + (isLock ? "fencing token " : "version ")
+                + number.applyAsLong(fall[1]) + " after " + question.facts.name(fall[0]) + " had returned "
                 + number.applyAsLong(fall[0]) + OWN_MODEL;
     }
 
@@ -79,20 +83,15 @@ final class UnusedEvidence {
                 .mapToLong(op -> token(history, op))
                 .toArray();
         long distinct = Arrays.stream(results).distinct().count();
-        return distinct == 1
-                || (distinct == results.length
-                        && distinct >= FieldWords.MOST_WORDS
-                        && (long) FieldWords.MOST_WORDS * falls > distinct);
-    }
-
-    private static boolean isOf(Question question, Class<?> object) {
-        ConfiguredModel<?> model = question.model();
-        return model != null && object.isInstance(model.base());
+        if (distinct < results.length) {
+            return distinct == 1;
+        }
+        return distinct >= FEW && (long) FEW * falls > distinct;
     }
 
     static @Nullable String foreignRelease(Question question) {
         History history = question.history;
-        if (!isOf(question, MutexModel.class) || !history.origin().hasProcesses()) {
+        if (!question.isOf(MutexModel.class) || !history.origin().hasProcesses()) {
             return null;
         }
         // By key and process, the acquire that the process has not tried to release.
@@ -107,8 +106,8 @@ final class UnusedEvidence {
             } else if (holders.remove(history.process(op)) == null && history.outcome(op) == Outcome.OK) {
                 for (int acquire : holders.values()) {
                     if (history.completed(acquire) < history.invoked(op)) {
-                        return question.evidence().name(op) + " succeeded while another process held the lock, after "
-                                + question.evidence().name(acquire) + OWN_MODEL;
+                        return question.facts.name(op) + " succeeded while another process held the lock, after "
+                                + question.facts.name(acquire) + OWN_MODEL;
                     }
                 }
             }
@@ -127,7 +126,7 @@ final class UnusedEvidence {
     }
 
     /** The pairs of operations whose numbers fall, or whose tokens repeat. A delete may reset the numbers. */
-    static List<int[]> falls(History history, IntToLongFunction number) {
+    private static List<int[]> falls(History history, IntToLongFunction number) {
         List<int[]> falls = new ArrayList<>();
         int[] highest = new int[history.keys().size() + 1];
         Arrays.fill(highest, -1);
@@ -142,7 +141,8 @@ final class UnusedEvidence {
         for (int op = 0; op < history.size(); op++) {
             long now = number.applyAsLong(op);
             boolean isToken = now >= 0 && history.f(op).equals("acquire");
-            if ((now <= 0 && !isToken) || history.outcome(op) != Outcome.OK || deleted.get(history.key(op) + 1)) {
+            boolean hasNumber = now > 0 || isToken;
+            if (!hasNumber || history.outcome(op) != Outcome.OK || deleted.get(history.key(op) + 1)) {
                 continue;
             }
             open.add(op);
@@ -155,7 +155,8 @@ final class UnusedEvidence {
             }
             int before = highest[history.key(op) + 1];
             long earlier = before < 0 ? 0 : number.applyAsLong(before);
-            if (now < earlier || (now == earlier && now > 0 && isToken && !echoes(history, op))) {
+            boolean mustRise = isToken && now > 0 && !echoes(history, op);
+            if (now < earlier || (now == earlier && mustRise)) {
                 falls.add(new int[] {before, op});
             }
         }

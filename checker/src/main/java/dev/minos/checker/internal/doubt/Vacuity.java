@@ -27,12 +27,28 @@ import org.jspecify.annotations.Nullable;
 /** Finds histories that any store would pass. */
 public final class Vacuity {
     /** Every other function counts as a write. */
-    public static final Set<String> READS = Set.of(Operation.READ, "dequeue", "drain", "poll");
+    public static final Set<String> READS = Set.of(Operation.READ, "dequeue", "drain", "poll", "contains");
 
     private static final String NOTHING = "there is nothing to check: ";
     private static final Set<String> WRITES = Set.of(Operation.WRITE, Operation.CAS, "append", "add", "enqueue");
 
+    private static final Set<Class<?>> STORES_VALUES =
+            Set.of(RegisterModel.class, AppendModel.class, SetModel.class, QueueModel.class, MultiRegisterModel.class);
+
     private Vacuity() {}
+
+    /** Returns whether this reading of the question's history leaves none of its successful queries, or none of its updates. */
+    static boolean isVacuous(Question question, History reading) {
+        return Stream.of(true, false)
+                .anyMatch(ofQueries ->
+                        succeeds(question, question.history, ofQueries) && !succeeds(question, reading, ofQueries));
+    }
+
+    private static boolean succeeds(Question question, History history, boolean ofQueries) {
+        return IntStream.range(0, history.size())
+                .anyMatch(op -> history.outcome(op) == Outcome.OK
+                        && (question.facts.role(op) == HistoryFacts.Role.QUERY) == ofQueries);
+    }
 
     static @Nullable String noRead(Question question) {
         History history = question.history;
@@ -53,9 +69,7 @@ public final class Vacuity {
     /** Without an acknowledged write, a history shows something only if it reads data, including all that it tried to write. */
     static @Nullable String noWrite(Question question) {
         History history = question.history;
-        ConfiguredModel<?> model = question.model();
-        boolean hasSteps = question.guarantee == Doubts.Guarantee.ISOLATION
-                || (model != null && model.base() instanceof MultiRegisterModel);
+        boolean hasSteps = question.guarantee == Doubts.Guarantee.ISOLATION || question.isOf(MultiRegisterModel.class);
         BitSet unseen = new BitSet();
         BitSet seen = new BitSet();
         boolean hasData = false;
@@ -98,11 +112,7 @@ public final class Vacuity {
         ConfiguredModel<?> model = question.model();
         Object base = model == null ? null : model.base();
         Object object = base instanceof InvariantModel<?> invariant ? invariant.object() : base;
-        boolean storesValues = object instanceof RegisterModel
-                || object instanceof AppendModel
-                || object instanceof SetModel
-                || object instanceof QueueModel
-                || object instanceof MultiRegisterModel;
+        boolean storesValues = object != null && STORES_VALUES.contains(object.getClass());
         boolean hasWrites = false;
         for (int op = 0; op < question.history.size() && storesValues; op++) {
             for (Object value : written(question.history, op, object)) {

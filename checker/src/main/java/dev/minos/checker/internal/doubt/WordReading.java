@@ -1,10 +1,6 @@
 package dev.minos.checker.internal.doubt;
 
-import dev.minos.checker.CheckResult;
-import dev.minos.checker.Doubt;
-import dev.minos.checker.Validity;
-import dev.minos.checker.internal.doubt.HistoryFacts.Role;
-import dev.minos.checker.internal.text.Phrases;
+import org.jspecify.annotations.Nullable;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -13,211 +9,117 @@ import dev.minos.history.internal.column.Columns;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.Origin;
 import dev.minos.history.internal.convention.Conventions;
+import dev.minos.history.internal.convention.Meaning;
 import dev.minos.history.internal.format.FieldRule;
-import java.io.IOException;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
-/** The supposition that the word which some operations have in a field means a certain outcome. */
-record WordReading(Question question, FieldWords field, BitSet ops, Meaning meaning) {
-    private static final int MOST_RULES = 3;
+/** The supposition that the word which some operations have in a field has a certain meaning. */
+public record WordReading(History history, FieldWords field, BitSet ops, Meaning meaning) {
+    private static final int MOST_RULES = 8;
 
-    /** The outcomes of {@code --field}. */
-    enum Meaning {
-        ABSENT("nothing was found", "ok with nil"),
-        MISMATCH("the cas saw another value, or none", "fail with the error mismatch"),
-        FAIL("the operation had no effect", "fail"),
-        INFO("the outcome is unknown", "info"),
-        OK("the operation succeeded", "ok");
-
-        private final String clause;
-        private final String recorded;
-
-        Meaning(String clause, String recorded) {
-            this.clause = clause;
-            this.recorded = recorded;
-        }
+    /** Returns a copy of the history in which these operations are indeterminate. */
+    public static History withIndeterminate(History history, IntPredicate which) {
+        BitSet ops = new HistoryFacts(history).where(which);
+        return new WordReading(history, FieldWords.errors(history), ops, Meaning.INFO).applyTo(history);
     }
 
-    WordReading as(Meaning other) {
-        return new WordReading(question, field, ops, other);
-    }
-
-    /**
-     * Returns a copy of the history in this reading. The history must have the operations of the question, in the same
-     * order.
-     */
-    History applyTo(History history) {
-        return history.rewritten(this::apply);
-    }
-
-    void apply(Columns columns) {
-        ops.stream().forEach(op -> apply(columns, op));
-    }
-
-    private void apply(Columns columns, int op) {
-        History history = question.history;
-        Role role = question.evidence().role(op);
-        if (meaning == Meaning.ABSENT ? role == Role.WRITE : meaning == Meaning.MISMATCH && role != Role.CAS) {
-            return;
-        }
-        Outcome outcome = switch (meaning) {
-            case ABSENT, OK -> Outcome.OK;
-            case MISMATCH, FAIL -> Outcome.FAIL;
-            case INFO -> Outcome.INFO;
-        };
-        columns.outcome.set(op, (short) outcome.ordinal());
-        columns.error.set(op, meaning == Meaning.MISMATCH ? HistoryDraft.MISMATCH : History.NONE);
-        columns.result.set(op, meaning == Meaning.OK ? columns.result.get(op) : Values.NULL);
-        if (meaning == Meaning.ABSENT) {
-            Conventions.findNothing(columns, op, history.values().get(history.argument(op)), (short)
-                    (role == Role.QUERY ? -1 : history.functions().indexOf(Operation.READ)));
-        }
-    }
-
-    CheckResult check() {
-        return question.check(applyTo(question.history));
-    }
-
-    /** Returns a doubt if this reading does not pass, and otherwise null. */
     @Nullable
-    Doubt ofPass(Doubt.Kind kind, Meaning otherwise) {
-        CheckResult trial = check();
-        return trial.validity() == Validity.VALID ? null : ask(kind, trial, trial.validity(), denial(kind, otherwise));
+Meaning usualMeaning() {
+return field.usualMeaning(ops.nextSetBit(0));
+}
+
+WordReading as(Meaning other) {
+        return new WordReading(history, field, ops, other);
     }
 
-    /**
-     * Returns the doubt that asks whether this reading is right.
-     *
-     * @param violation the result that shows which of the operations matter
-     * @param then the verdict under this reading
-     */
-    Doubt ask(Doubt.Kind kind, CheckResult violation, Validity then, String denial) {
-        int op = shown(violation);
-        return question.ask(kind, text(op), evidence(op), new Doubt.Answer(action(op), then), denial);
+    /** Returns a copy of a history in this reading. It must have the same operations in the same order. */
+    History applyTo(History other) {
+        return applyAll(List.of(this), other);
     }
 
-    int shown(CheckResult violation) {
-        BitSet changed = HistoryFacts.among(
-                ops, op -> meaning != Meaning.ABSENT || question.evidence().role(op) != Role.WRITE);
-        BitSet cited = question.evidence().cited(violation);
-        cited.and(changed);
-        return cited.isEmpty() ? (changed.isEmpty() ? ops : changed).nextSetBit(0) : cited.length() - 1;
+    static History applyAll(List<WordReading> readings, History other) {
+        return readings.isEmpty()
+                ? other
+                : other.rewritten(columns -> readings.forEach(reading -> reading.apply(columns)));
     }
 
-    String text(int op) {
-        boolean isOfKey = meaning == Meaning.ABSENT && !question.history.f(op).matches("dequeue|drain");
-        return "does " + subject(op) + " mean that " + (isOfKey ? "the key is absent" : meaning.clause) + "?";
+    private void apply(Columns columns) {
+        HistoryFacts facts = new HistoryFacts(history);
+        short read = (short) history.functions().indexOf(Operation.READ);
+        Outcome outcome = meaning == Meaning.INFO ? Outcome.INFO : Outcome.FAIL;
+        ops.stream().forEach(op -> {
+            columns.error.set(op, meaning == Meaning.MISMATCH ? HistoryDraft.MISMATCH : History.NONE);
+            if (meaning == Meaning.ABSENT) {
+                Object argument = history.values().get(history.argument(op));
+                Conventions.findNothing(columns, op, argument, facts.role(op) == HistoryFacts.Role.QUERY ? -1 : read);
+            } else {
+                columns.outcome.set(op, (short) outcome.ordinal());
+                columns.result.set(op, Values.NULL);
+            }
+        });
     }
 
-    private String subject(int op) {
-        String word = Phrases.value(Phrases.shortened(field.at(op)));
-        if (field.isUnused()) {
-            return (field.at(op).isEmpty() ? "an empty " : word + " in ") + '"' + Phrases.shortened(field.name()) + '"';
-        }
-        return field.at(op).isEmpty() ? (field.name().equals("error") ? "a bare failure" : "an empty result") : word;
+    /** Returns the operation that a question shows: the last that the violation names, or else the first. */
+    int shown(BitSet cited) {
+        BitSet both = HistoryFacts.among(ops, cited::get);
+        return both.isEmpty() ? ops.nextSetBit(0) : both.length() - 1;
     }
 
-    /** Names the operation, and the latest update that had succeeded on its key. */
+    /** Returns the question whether the word of this operation has the meaning. */
+    String question(int op) {
+        return "does " + field.subject(op) + " mean that "
+                + switch (meaning) {
+                    case ABSENT -> history.f(op).matches("dequeue|drain") ? "nothing was found?" : "the key is absent?";
+                    case MISMATCH -> "the cas saw another value, or none?";
+                    case FAIL -> "the operation had no effect?";
+                    case INFO -> "the outcome is unknown?";
+                    case OK -> "the operation succeeded?";
+                };
+    }
+
     String evidence(int op) {
-        History history = question.history;
-        HistoryFacts evidence = question.evidence();
-        int before = evidence.where(other -> history.key(other) == history.key(op)
-                                && history.outcome(other) == Outcome.OK
-                                && history.completed(other) < history.invoked(op)
-                                && evidence.role(other) != Role.QUERY)
-                        .length()
-                - 1;
-        return evidence.name(op)
-                + (field.isUnused() ? " has " : history.outcome(op) == Outcome.OK ? " returned " : " ended with ")
-                + subject(op)
-                + (before < 0 ? "" : ", after " + evidence.name(before) + " had succeeded");
+        return new HistoryFacts(history).name(op) + (field.isUnused() ? " has " : " ended with ") + field.subject(op);
     }
 
-    /**
-     * Returns how to state this reading. If its operations have too many words, the word of the operation that is shown
-     * is enough.
-     */
-    String action(int op) {
-        String option = option();
-        if (option == null) {
-            BitSet alike = question.evidence()
-                    .where(other -> ops.get(other) && field.at(other).equals(field.at(op)));
-            option = alike.equals(ops) ? null : new WordReading(question, field, alike, meaning).option();
-        }
-        boolean isFailedCas = meaning == Meaning.MISMATCH && question.history.outcome(op) == Outcome.FAIL;
-        return Objects.requireNonNullElse(
-                option, isFailedCas ? "--failed-cas observe" : "record such operations as " + meaning.recorded);
-    }
-
-    /** Returns how to state that the word means {@code otherwise}, as it was read. */
-    String denial(Doubt.Kind kind, Meaning otherwise) {
-        return field.isUnused() && otherwise == Meaning.OK
-                ? FieldRule.option(List.of("ignore=" + field.name()))
-                : Objects.requireNonNullElse(as(otherwise).option(), kind.option());
-    }
-
-    /**
-     * Returns the option with a rule for each word, or null unless reading the file with it changes just these
-     * operations.
-     */
-    private @Nullable String option() {
-        Origin.File file = question.history.origin().file();
+    /** Returns the rules of {@code --field} that state this reading. The result is empty if rules cannot. */
+    List<String> rules() {
+        Origin.File file = history.origin().file();
         List<String> words = ops.stream()
                 .mapToObj(op -> field.at(op).strip())
                 .distinct()
                 .limit(MOST_RULES + 1)
                 .toList();
-        if (file == null || words.size() > MOST_RULES || !FieldRule.isPrintable(String.join(" ", words) + " ")) {
-            return null;
+        if (file == null) {
+            return List.of();
         }
         String name = field.isUnused() ? field.name() : file.nameOf(field.name());
-        for (String empty : List.of(":false", ":")) {
-            List<String> rules = words.stream()
-                    .map(word -> meaning.name().toLowerCase(Locale.ROOT) + "=" + name
-                            + (word.isEmpty() ? empty : word.equals("true") ? "" : ":" + word))
-                    .toList();
-            if (isStatedBy(file, rules)) {
-                return FieldRule.option(rules);
-            }
+        if (words.size() > MOST_RULES || !words.stream().allMatch(word -> FieldRule.isPrintable(word + " "))) {
+            // As a flag, the field of errors says whether there is any.
+            return name.equals("error") && meaning == Meaning.INFO ? List.of("info=error") : List.of();
         }
-        return null;
+        return words.stream()
+                .map(word -> meaning.rule(name, word.isEmpty() && isFlag() ? "false" : word))
+                .toList();
     }
 
-    private boolean isStatedBy(Origin.File file, List<String> rules) {
-        History asRead = question.history;
-        try {
-            History other = file.read(rules);
-            return other.origin().unexplained().size()
-                            <= asRead.origin().unexplained().size()
-                    && ruled(other) >= ruled(asRead) + ops.cardinality()
-                    && Arrays.equals(counts(other), counts(applyTo(asRead)));
-        } catch (IOException | IllegalArgumentException | OutOfMemoryError unfit) {
-            return false;
-        }
+    private boolean isFlag() {
+        return IntStream.range(0, history.size()).anyMatch(op -> field.at(op).equals("true"));
     }
 
-    private static long ruled(History history) {
-        return IntStream.range(0, history.size())
-                .filter(op -> history.ground(op).isRuled())
-                .count();
-    }
-
-    /**
-     * Returns how many operations have each outcome, where a mismatch counts as ok, and how many reads have a result.
-     */
-    private static int[] counts(History history) {
-        int[] counts = new int[Outcome.values().length + 1];
-        for (int op = 0; op < history.size(); op++) {
-            counts[(history.refused(op) ? Outcome.OK : history.outcome(op)).ordinal()]++;
-            counts[counts.length - 1] +=
-                    history.f(op).equals(Operation.READ) && history.result(op) != Values.NULL ? 1 : 0;
-        }
-        return counts;
+    /** Returns how to state this reading: as an option, or else as a change of the recorder. */
+    String action() {
+        List<String> rules = rules();
+        return !rules.isEmpty()
+                ? FieldRule.option(rules)
+                : "record such operations as "
+                        + switch (meaning) {
+                            case ABSENT -> "ok with nil";
+                            case MISMATCH -> "fail with the error mismatch";
+                            default -> meaning.name().toLowerCase(Locale.ROOT);
+                        };
     }
 }

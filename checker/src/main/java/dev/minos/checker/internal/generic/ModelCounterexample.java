@@ -2,6 +2,7 @@ package dev.minos.checker.internal.generic;
 
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.ModelEngines;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.explain.Explanation;
 import dev.minos.checker.internal.normal.Finding.Answer;
@@ -82,7 +83,7 @@ public record ModelCounterexample<S>(
 
     private static <S> @Nullable ModelCounterexample<S> from(
             ModelStart<S> start, Model<S> model, ModelHistory h, SearchBudget little) {
-        if (!ResumedModel.original(model).engines().canBeginIn(start.state())) {
+        if (!ModelEngines.of(ResumedModel.original(model)).canBeginIn(start.state())) {
             return null;
         }
         Model<S> from = new ResumedModel<>(model, start.state());

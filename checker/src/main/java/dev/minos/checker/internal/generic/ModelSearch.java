@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.generic;
 
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.ModelEngines;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.normal.Finding;
@@ -77,7 +78,7 @@ public final class ModelSearch<S> {
     public static <S> Finding decide(Model<S> model, ModelHistory history, SearchBudget budget) {
         budget.look();
         ConfiguredModel<S> configured = ResumedModel.original(model);
-        return configured.engines().search(configured, model.initial(), history, budget);
+        return ModelEngines.of(configured).search(configured, model.initial(), history, budget);
     }
 
     /** Decides by this search, whichever one the model names. Only a counter can have a ceiling. */
@@ -85,8 +86,7 @@ public final class ModelSearch<S> {
             Model<S> model, ModelHistory history, SearchBudget budget, @Nullable CounterCeiling ceiling) {
         int[][] predecessors = history.predecessors == null
                 ? null
-                : ResumedModel.original(model)
-                        .engines()
+                : ModelEngines.of(ResumedModel.original(model))
                         .precedence(history, model.initial(), history.predecessors, budget.withSteps(Long.MAX_VALUE));
         ModelSearch<S> search = new ModelSearch<>(model, history, budget, ceiling, predecessors);
         int[] order = search.search();

@@ -7,7 +7,7 @@ import dev.minos.checker.Model;
 import dev.minos.checker.Models;
 import dev.minos.checker.NilRead;
 import dev.minos.checker.Verdict;
-import dev.minos.checker.internal.doubt.Rewrites;
+import dev.minos.checker.internal.doubt.WordReading;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.MultiRegisterModel.Step;
 import dev.minos.history.History;
@@ -51,17 +51,17 @@ public final class Hints {
 
     private static final int RECENT_FAILURES = 3;
 
-    private final Trials trials;
+    private final ViolatedKey violated;
     private final Counterexample counterexample;
     private final List<Operation> operations;
     private final Model<?> plain;
 
-    private Hints(Trials trials, Counterexample counterexample, Model<?> plain) {
-        this.trials = trials;
+    private Hints(ViolatedKey violated, Counterexample counterexample, Model<?> plain) {
+        this.violated = violated;
         this.counterexample = counterexample;
         // A rewritten history has no marks and a process for each operation, so any late read would be final.
         boolean onlyFinal = plain.name().equals("counter-final");
-        this.operations = trials.operations(trials.shownPart).stream()
+        this.operations = violated.operations(violated.shownPart).stream()
                 .filter(op -> !onlyFinal || !op.f().equals(Operation.READ) || op.equals(counterexample.culprit()))
                 .toList();
         this.plain = plain;
@@ -79,10 +79,11 @@ public final class Hints {
             return List.of();
         }
         try {
-            Trials trials = new Trials(history, chosen.format(), options.withModel(chosen.model()), verdict);
-            List<String> hints = new ArrayList<>(weakerModels(trials, chosen));
-            if (mayBeMistake(trials.shown, verdict.counterexample().culprit())) {
-                hints.addAll(new Hints(trials, verdict.counterexample(), chosen.plain()).find());
+            ViolatedKey violated =
+                    new ViolatedKey(history, chosen.format(), options.withModel(chosen.model()), verdict);
+            List<String> hints = new ArrayList<>(weakerModels(violated, chosen));
+            if (mayBeMistake(violated.shown, verdict.counterexample().culprit())) {
+                hints.addAll(new Hints(violated, verdict.counterexample(), chosen.plain()).find());
             }
             return hints;
         } catch (OutOfMemoryError full) {
@@ -103,9 +104,9 @@ public final class Hints {
     /**
      * Returns one line that names the weaker models which the whole history satisfies, or nothing if it satisfies none.
      */
-    private static List<String> weakerModels(Trials trials, ModelChoice.Chosen chosen) {
-        List<String> holding = WEAKER.getOrDefault(trials.model().name(), List.of()).stream()
-                .filter(name -> trials.passing(chosen.alike().apply(name)).size() == trials.keys())
+    private static List<String> weakerModels(ViolatedKey violated, ModelChoice.Chosen chosen) {
+        List<String> holding = WEAKER.getOrDefault(violated.model().name(), List.of()).stream()
+                .filter(name -> violated.passing(chosen.alike().apply(name)).size() == violated.keys())
                 .map(name -> "--model " + name)
                 .toList();
         return holding.isEmpty()
@@ -117,25 +118,26 @@ public final class Hints {
     private List<String> find() {
         // The trials lack the order of most clients among equal times, and what deletes found, so they cannot see a
         // violation that needs either.
-        if ((trials.shown.equalTimes() != null || counterexample.culprit().f().equals(Operation.DELETE))
-                && trials.passes(Rewrites.withIndeterminate(operations, op -> false), trials.model())) {
+        if ((violated.shown.equalTimes() != null || counterexample.culprit().f().equals(Operation.DELETE))
+                && violated.passes(Rewrites.withIndeterminate(operations, op -> false), violated.model())) {
             return List.of();
         }
         String failed = failedOperation();
         if (failed != null) {
             return List.of(failed);
         }
-        if (readsNil() && trials.readsOnlyNil()) {
+        if (readsNil() && violated.readsOnlyNil()) {
             return List.of("no read returned a value; if the file has the results in another field, name it with the"
                     + " rule output=FIELD");
         }
         List<String> hints = new ArrayList<>();
         String types = numberTypes();
         boolean mayBeInitial = !Models.register(plain) || canSeeInitialValue();
-        InitialHint initial = mayBeInitial ? InitialHint.find(trials, plain) : null;
+        InitialHint initial = mayBeInitial ? InitialHint.find(violated, plain) : null;
         // Outside Knossos' convention, accepting any nil would only hide a lost key.
-        boolean mayBeKnossos = readsNil() && !trials.isHomeMade();
-        Trials.Effect anyNil = mayBeKnossos ? trials.effect(Models.withNilRead(NilRead.ANY, trials.model())) : null;
+        boolean mayBeKnossos = readsNil() && !violated.isHomeMade();
+        ViolatedKey.Effect anyNil =
+                mayBeKnossos ? violated.effect(Models.withNilRead(NilRead.ANY, violated.model())) : null;
         if (types != null) {
             hints.add(types);
         }
@@ -148,14 +150,14 @@ public final class Hints {
                     + anyNil.words());
         }
         InitialHint both = hints.isEmpty() && mayBeKnossos && !beginsEmpty()
-                ? InitialHint.find(trials, Models.withNilRead(NilRead.ANY, plain))
+                ? InitialHint.find(violated, Models.withNilRead(NilRead.ANY, plain))
                 : null;
         if (both != null) {
             hints.add("the initial value and reads of nil would explain this together: with " + both.option()
                     + " --nil-read any " + both.effect().words());
         }
         return hints.isEmpty() && mayBeInitial && !Models.invariant(plain)
-                ? InitialHint.partial(trials, plain, counterexample.culprit())
+                ? InitialHint.partial(violated, plain, counterexample.culprit())
                 : hints;
     }
 
@@ -213,8 +215,8 @@ public final class Hints {
                         && op.invoked() < counterexample.culprit().completed()
                         && !op.equals(counterexample.culprit()))
                 .filter(op -> !op.f().equals(Operation.CAS)
-                        || trials.passes(
-                                InitialHint.upTo(counterexample.culprit(), operations, op::equals), trials.model()))
+                        || violated.passes(
+                                InitialHint.upTo(counterexample.culprit(), operations, op::equals), violated.model()))
                 .findFirst()
                 .orElse(null);
         // The counterexample names a failed write if no other operation wrote the value that was read.
@@ -260,16 +262,18 @@ public final class Hints {
      * otherwise null.
      */
     private @Nullable Operation tookEffect(Predicate<Operation> suspect) {
-        if (trials.isOver() || operations.stream().noneMatch(suspect)) {
+        if (operations.stream().noneMatch(suspect)) {
             return null;
         }
-        for (KeyResult key : trials.check(Rewrites.withIndeterminate(operations, suspect), trials.model())) {
+        History shown = violated.shown;
+        History other = WordReading.withIndeterminate(shown, op -> suspect.test(shown.operation(op)));
+        for (KeyResult key : violated.check(other, violated.model())) {
             if (key.decision() == KeyResult.Decision.LINEARIZABLE) {
                 // An invariant has no witness.
                 List<Operation> effective = Models.invariant(plain)
                         ? operations
                         : key.witness().operations().stream()
-                                .map(operations::get)
+                                .map(shown::operation)
                                 .toList();
                 return effective.stream().filter(suspect).findFirst().orElse(null);
             }
@@ -281,7 +285,7 @@ public final class Hints {
      * Returns a hint if the violation comes from one number in two types, such as 7, 7.0 and "7", and otherwise null.
      */
     private @Nullable String numberTypes() {
-        Object initial = Models.beginning(trials.model());
+        Object initial = Models.beginning(violated.model());
         List<Object> values = new ArrayList<>();
         scalars(initial, values);
         List<?> recorded = operations.stream()
@@ -293,8 +297,8 @@ public final class Hints {
         for (Object value : values) {
             Object other = first.putIfAbsent(Rewrites.oneNumberType(value), value);
             if (other != null && !other.equals(value)) {
-                Model<?> model = Models.beginningWith(Rewrites.oneNumberType(initial), trials.model());
-                return trials.passes(Rewrites.withOneNumberType(operations), model)
+                Model<?> model = Models.beginningWith(Rewrites.oneNumberType(initial), violated.model());
+                return violated.passes(Rewrites.withOneNumberType(operations), model)
                         ? InitialOption.json(other) + " and " + InitialOption.json(value) + " are different values"
                                 + " because their types differ; with numbers of one type in the history"
                                 + (Objects.equals(other, initial) ? " and in --initial" : "")

@@ -2,7 +2,6 @@ package dev.minos.checker.internal.interpret;
 
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;
-import dev.minos.checker.internal.doubt.Rewrites;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -21,28 +20,28 @@ import org.jspecify.annotations.Nullable;
  *
  * @param option the words that name it after "with"
  */
-record InitialHint(String option, Trials.Effect effect) {
+record InitialHint(String option, ViolatedKey.Effect effect) {
     /** A longer option is cut: a user who needs it knows the values from the test's setup. */
     private static final int LONGEST = 200;
 
     /** One value for all keys if that does as much as values by key; null if neither explains the violation. */
-    static @Nullable InitialHint find(Trials trials, Model<?> plain) {
-        List<Operation> shown = trials.operations(trials.shownPart);
+    static @Nullable InitialHint find(ViolatedKey violated, Model<?> plain) {
+        List<Operation> shown = violated.operations(violated.shownPart);
         if (Transactions.areOf(plain)) {
             Map<Object, @Nullable Object> registers = InitialGuesses.ofRegisters(shown);
             Set<@Nullable Object> values = new HashSet<>(registers.values());
             InitialHint common = values.size() > 1
                     ? null
-                    : common(trials, plain, values.stream().findAny().orElse(null));
-            return common != null || registers.isEmpty() ? common : byKey(trials, plain, registers);
+                    : common(violated, plain, values.stream().findAny().orElse(null));
+            return common != null || registers.isEmpty() ? common : byKey(violated, plain, registers);
         }
         for (Object guess : InitialGuesses.of(plain, shown)) {
-            if (trials.passes(trials.shown, Models.beginningWith(guess, plain))) {
-                InitialHint common = common(trials, plain, guess);
-                if ((common != null && common.effect.others() == 0) || trials.key(trials.shownPart) == null) {
+            if (violated.passes(violated.shown, Models.beginningWith(guess, plain))) {
+                InitialHint common = common(violated, plain, guess);
+                if ((common != null && common.effect.others() == 0) || violated.key(violated.shownPart) == null) {
                     return common;
                 }
-                InitialHint byKey = byKey(trials, plain, confirmedGuesses(trials, plain));
+                InitialHint byKey = byKey(violated, plain, confirmedGuesses(violated, plain));
                 boolean isBetter = byKey != null && (common == null || byKey.effect.others() < common.effect.others());
                 return isBetter ? byKey : common;
             }
@@ -51,15 +50,15 @@ record InitialHint(String option, Trials.Effect effect) {
     }
 
     /** A hint at an initial value that explains everything up to the culprit, with the violation that then remains. */
-    static List<String> partial(Trials trials, Model<?> plain, Operation culprit) {
-        List<Operation> shown = trials.operations(trials.shownPart);
+    static List<String> partial(ViolatedKey violated, Model<?> plain, Operation culprit) {
+        List<Operation> shown = violated.operations(violated.shownPart);
         History prefix = upTo(culprit, shown, op -> false);
         for (Object guess : Transactions.areOf(plain)
                 ? new HashSet<>(InitialGuesses.ofRegisters(shown).values())
                 : InitialGuesses.of(plain, shown)) {
             Model<?> model = Models.beginningWith(guess, plain);
-            if (trials.passes(prefix, model) && !trials.passes(prefix, trials.model())) {
-                return trials.check(trials.shown, model, null).stream()
+            if (violated.passes(prefix, model) && !violated.passes(prefix, violated.model())) {
+                return violated.check(violated.shown, model, null).stream()
                         .flatMap(key -> Stream.ofNullable(key.counterexample()))
                         .map(rest -> "the initial value would explain this, but with "
                                 + option(InitialOption.json(guess)) + " there is another violation. " + rest.sentence())
@@ -78,17 +77,18 @@ record InitialHint(String option, Trials.Effect effect) {
                 doubted.or(op -> op.outcome() == Outcome.OK && op.completed() > last.completed()));
     }
 
-    private static @Nullable InitialHint common(Trials trials, Model<?> plain, @Nullable Object value) {
-        return tried(trials, plain, InitialOption.json(value));
+    private static @Nullable InitialHint common(ViolatedKey violated, Model<?> plain, @Nullable Object value) {
+        return tried(violated, plain, InitialOption.json(value));
     }
 
-    private static @Nullable InitialHint byKey(Trials trials, Model<?> plain, Map<Object, @Nullable Object> values) {
-        return tried(trials, plain, InitialOption.jsonByKey(values));
+    private static @Nullable InitialHint byKey(
+            ViolatedKey violated, Model<?> plain, Map<Object, @Nullable Object> values) {
+        return tried(violated, plain, InitialOption.jsonByKey(values));
     }
 
     /** Tries the very text that the user would type: JSON cannot say every value of a history. */
-    private static @Nullable InitialHint tried(Trials trials, Model<?> plain, String json) {
-        Trials.Effect effect = trials.effect(InitialOption.parse(json), plain);
+    private static @Nullable InitialHint tried(ViolatedKey violated, Model<?> plain, String json) {
+        ViolatedKey.Effect effect = violated.effect(InitialOption.parse(json), plain);
         return effect == null ? null : new InitialHint(option(json), effect);
     }
 
@@ -98,13 +98,13 @@ record InitialHint(String option, Trials.Effect effect) {
     }
 
     /** For each key that needs an initial value, one with which it has no violation; all keys try a guess at once. */
-    private static Map<Object, @Nullable Object> confirmedGuesses(Trials trials, Model<?> plain) {
-        Set<@Nullable Object> fine = trials.passing(plain);
+    private static Map<Object, @Nullable Object> confirmedGuesses(ViolatedKey violated, Model<?> plain) {
+        Set<@Nullable Object> fine = violated.passing(plain);
         Map<Object, List<@Nullable Object>> open = new LinkedHashMap<>();
-        IntStream.range(0, trials.keys()).forEach(part -> {
-            Object key = trials.key(part);
+        IntStream.range(0, violated.keys()).forEach(part -> {
+            Object key = violated.key(part);
             if (key != null && !fine.contains(key)) {
-                open.put(key, InitialGuesses.of(plain, trials.operations(part)));
+                open.put(key, InitialGuesses.of(plain, violated.operations(part)));
             }
         });
         Map<Object, @Nullable Object> confirmed = new LinkedHashMap<>();
@@ -115,7 +115,7 @@ record InitialHint(String option, Trials.Effect effect) {
                     guesses.put(key.getKey(), key.getValue().get(round));
                 }
             }
-            Set<@Nullable Object> passing = trials.passing(Models.beginningByKey(guesses, plain));
+            Set<@Nullable Object> passing = violated.passing(Models.beginningByKey(guesses, plain));
             guesses.keySet().retainAll(passing);
             confirmed.putAll(guesses);
             open.keySet().removeAll(guesses.keySet());

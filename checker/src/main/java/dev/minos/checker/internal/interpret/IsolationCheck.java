@@ -2,6 +2,7 @@ package dev.minos.checker.internal.interpret;
 
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Validity;
+import dev.minos.checker.internal.doubt.Trials;
 import dev.minos.checker.txn.Isolation;
 import dev.minos.checker.txn.IsolationLevel;
 import dev.minos.checker.txn.IsolationResult;
@@ -11,6 +12,7 @@ import dev.minos.history.Format;
 import dev.minos.history.History;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +42,11 @@ public record IsolationCheck(IsolationResult result, List<String> notes, List<St
         boolean hint = initial == null
                 && model == TransactionModel.RW_REGISTER
                 && result.anomalyTypes().contains("unwritten-value")
-                && holdsFromZero(history, levels, Trials.allowance(timeout, System.nanoTime() - start));
+                && holdsFromZero(
+                        history,
+                        levels,
+                        Collections.min(List.of(
+                                timeout, Trials.allowance(Trials.LEAST, Duration.ofNanos(System.nanoTime() - start)))));
         return new IsolationCheck(
                 result,
                 notes,

@@ -3,10 +3,14 @@ package dev.minos.checker.internal.interpret;
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;
 import dev.minos.checker.NilRead;
+import dev.minos.checker.internal.model.ConfiguredModel;
+import dev.minos.checker.internal.model.MutableSetModel;
 import dev.minos.history.Format;
 import dev.minos.history.History;
+import dev.minos.history.Operation;
 import dev.minos.history.ReadOptions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +37,24 @@ public record ModelChoice(@Nullable String name, @Nullable InitialOption initial
     public record Chosen(
             Model<?> model, Model<?> plain, Format format, List<String> notes, Function<String, Model<?>> alike) {}
 
+    /**
+     * Returns the history with the keys that the model can check separately. The elements of a set are independent (Herlihy
+     * and Wing 1990 §3) unless a read returns them all, and the search for one element is far smaller than that for the set.
+     */
+    public History split(History history, Chosen chosen) {
+        boolean isByElement =
+                initial == null && ConfiguredModel.of(chosen.model()).base() instanceof MutableSetModel;
+        if (!isByElement || Recognition.functions(history).contains(Operation.READ)) {
+            return history;
+        }
+        return history.withKeys(op -> {
+            Object element = history.values().get(history.argument(op));
+            return history.key(op) == History.NONE
+                    ? Arrays.asList(element)
+                    : Arrays.asList(history.keys().get(history.key(op)), element);
+        });
+    }
+
     /** Whether the name is that of a class. */
     public boolean isOwn() {
         return name != null && ModelNames.isClass(name);
@@ -41,6 +63,9 @@ public record ModelChoice(@Nullable String name, @Nullable InitialOption initial
     /** @throws IllegalArgumentException if the initial value is no state of the model, or two models fit */
     public Chosen forHistory(History history, Format format, ReadOptions.Keys keys) {
         String given = name == null && format == Format.PORCUPINE_KV ? APPENDING : name;
+        if ("set".equals(given) && Recognition.isOfMutableSet(Recognition.functions(history))) {
+            given = "mutable-set";
+        }
         boolean hasSteps = Recognition.readsSteps(history);
         Recognition recognized =
                 given != null ? null : hasSteps ? new Recognition("multi-register", "") : Recognition.of(history);
@@ -51,7 +76,7 @@ public record ModelChoice(@Nullable String name, @Nullable InitialOption initial
             throw new IllegalArgumentException(
                     "the reads and writes are of several registers; use --model multi-register");
         }
-        List<String> notes = new ArrayList<>(recognized == null ? List.of() : List.of(recognized.note()));
+        List<String> notes = new ArrayList<>(recognized == null ? List.of() : recognized.notes());
         if (keys != ReadOptions.Keys.INDEPENDENT) {
             notes.addAll(Recognition.unreadKeys(history));
         }

@@ -4,6 +4,7 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
+import dev.minos.history.internal.convention.Functions;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -44,19 +45,17 @@ public record Recognition(String model, String others) {
             List.of("read", "broadcast"),
             List.of("generate"));
 
-    private static final String FUNCTIONS =
-            "read, write, delete, cas, append (registers), enqueue, dequeue (queue), add,"
-                    + " inc, dec (counter, set), acquire or release (mutex)";
-
     private static final Pattern WRITE_STEPS = Pattern.compile("(\\[[^\\[]+)?\\[\\[:?w(rite)?[, ]");
     private static final Pattern READ_STEPS = Pattern.compile("\\[\\[:?r(ead)?[, ]");
 
     /** How many responses are looked at. */
     private static final int SAMPLE = 100;
 
-    /** The note that tells the user. */
-    public String note() {
-        return "the operations suggest --model " + model + ", which is used" + (others.isEmpty() ? "" : "; " + others);
+    /** Returns the note that names the other models, or nothing if no other fits. */
+    public List<String> notes() {
+        return others.isEmpty()
+                ? List.of()
+                : List.of("the operations suggest --model " + model + ", which is used; " + others);
     }
 
     /**
@@ -74,6 +73,8 @@ public record Recognition(String model, String others) {
             return QUEUE;
         } else if (functions.contains("acquire") || functions.contains("release")) {
             return new Recognition("mutex", "it allows one holder and is not reentrant");
+        } else if (isOfMutableSet(functions)) {
+            return new Recognition("mutable-set", "");
         } else if (functions.equals(Set.of("generate"))) {
             return new Recognition("unique-ids", "");
         } else if (!Collections.disjoint(functions, Set.of("send", "assign", "subscribe"))
@@ -91,6 +92,11 @@ public record Recognition(String model, String others) {
                 && Set.of("append", Operation.READ, Operation.WRITE).containsAll(functions)
                 && results(history).stream().allMatch(String.class::isInstance);
         return appends ? new Recognition("kv-append", "") : null;
+    }
+
+    static boolean isOfMutableSet(Set<String> functions) {
+        return !Collections.disjoint(functions, Functions.OF_SETS)
+                && Set.of("add", "remove", "contains", Operation.READ).containsAll(functions);
     }
 
     /**
@@ -137,10 +143,9 @@ public record Recognition(String model, String others) {
         List<String> best = Collections.min(
                 OBJECTS, Comparator.comparingLong(object -> strays.apply(object).count()));
         int op = strays.apply(best).findFirst().orElseThrow();
-        String name = history.recorded(op).f();
+
         throw new IllegalArgumentException("the model that fits best has no operation \"" + history.f(op) + "\" (index "
-                + history.index(op) + "). If that is another name for " + FUNCTIONS + ", say so with"
-                + " --field FUNCTION=FIELD:" + name + "; otherwise remove it, or use --model CLASS");
+                + history.index(op) + "); say what it means with --field, or use --model CLASS");
     }
 
     /**
@@ -213,7 +218,7 @@ public record Recognition(String model, String others) {
                         + " (add-and-get or get-and-add, if an add returns the value)");
     }
 
-    private static Set<String> functions(History history) {
+    static Set<String> functions(History history) {
         Set<String> functions = new HashSet<>();
         for (int op = 0; op < history.size(); op++) {
             functions.add(history.f(op));

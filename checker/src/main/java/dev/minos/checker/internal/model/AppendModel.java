@@ -1,7 +1,5 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.checker.internal.AppendEngines;
-import dev.minos.checker.internal.Engines;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import dev.minos.history.Values;
@@ -35,11 +33,6 @@ public final class AppendModel implements BuiltInModel<String> {
     @Override
     public String describe(String state) {
         return Values.text(state);
-    }
-
-    @Override
-    public Engines engines() {
-        return new AppendEngines();
     }
 
     @Override

@@ -2,8 +2,6 @@ package dev.minos.checker.internal.model;
 
 import dev.minos.checker.Model;
 import dev.minos.checker.NilRead;
-import dev.minos.checker.internal.Engines;
-import dev.minos.checker.internal.OwnEngines;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.convention.Functions;
@@ -26,7 +24,8 @@ public record ConfiguredModel<S>(Model<S> base, InitialValues values, NilRead ni
 
     /** @throws IllegalArgumentException if one of the values is no state of the model */
     public ConfiguredModel<?> with(InitialValues otherValues, NilRead otherNilRead) {
-        Model<?> inner = engines().withInnerSettings(otherValues, otherNilRead);
+        Model<?> inner =
+                base instanceof BuiltInModel<S> builtIn ? builtIn.withInnerSettings(otherValues, otherNilRead) : null;
         if (inner != null) {
             return new ConfiguredModel<>(inner, otherValues, otherNilRead, perKey);
         }
@@ -45,8 +44,9 @@ public record ConfiguredModel<S>(Model<S> base, InitialValues values, NilRead ni
         return base instanceof BuiltInModel;
     }
 
-    public Engines engines() {
-        return base instanceof BuiltInModel<S> builtIn ? builtIn.engines() : new OwnEngines();
+    /** True if the keys lie inside the operations, so that the base model applies the settings itself. */
+    public boolean hasInnerKeys() {
+        return base instanceof BuiltInModel<S> builtIn && builtIn.withInnerSettings(values, nilRead) != null;
     }
 
     /** True for a read that says nothing of the state because it returned nil. */
@@ -54,7 +54,7 @@ public record ConfiguredModel<S>(Model<S> base, InitialValues values, NilRead ni
         return nilRead == NilRead.ANY
                 && operation.outcome() == Outcome.OK
                 && operation.result() == null
-                && Functions.standard(operation.f()).equals(Operation.READ);
+                && Functions.spelled(operation.f()).equals(Operation.READ);
     }
 
     @Override
@@ -70,7 +70,7 @@ public record ConfiguredModel<S>(Model<S> base, InitialValues values, NilRead ni
     @Override
     public S initialOf(@Nullable Object key) {
         Object value = values.of(key);
-        return value == null || engines().hasInnerKeys() ? base.initialOf(key) : base.state(value);
+        return value == null || hasInnerKeys() ? base.initialOf(key) : base.state(value);
     }
 
     @Override

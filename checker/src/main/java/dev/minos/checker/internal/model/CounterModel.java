@@ -1,8 +1,6 @@
 package dev.minos.checker.internal.model;
 
 import dev.minos.checker.Model;
-import dev.minos.checker.internal.CounterEngines;
-import dev.minos.checker.internal.Engines;
 import dev.minos.checker.internal.invariant.UnfitDataException;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
@@ -34,11 +32,6 @@ public final class CounterModel implements BuiltInModel<Long> {
         }
         throw new IllegalArgumentException(
                 "the initial value of a counter must be an integer, not " + Phrases.value(value));
-    }
-
-    @Override
-    public Engines engines() {
-        return new CounterEngines();
     }
 
     @Override

@@ -1,8 +1,6 @@
 package dev.minos.checker.internal.model;
 
 import dev.minos.checker.Model;
-import dev.minos.checker.internal.Engines;
-import dev.minos.checker.internal.InvariantEngines;
 import dev.minos.checker.internal.invariant.Invariant;
 import dev.minos.history.Operation;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +29,5 @@ public record InvariantModel<S>(String name, Model<S> object, Invariant invarian
     @Override
     public boolean observes(Operation operation) {
         return object.observes(operation);
-    }
-
-    @Override
-    public Engines engines() {
-        return new InvariantEngines(invariant);
     }
 }

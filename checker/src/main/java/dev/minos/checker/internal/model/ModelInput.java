@@ -1,10 +1,10 @@
 package dev.minos.checker.internal.model;
 
 import dev.minos.checker.Model;
-import dev.minos.checker.internal.Engines;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.history.internal.convention.Functions;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -12,25 +12,23 @@ import org.jspecify.annotations.Nullable;
 public final class ModelInput {
     private final Model<?> model;
     private final History history;
-    private final boolean isBuiltIn;
-    private final Engines engines;
+    private final @Nullable BuiltInModel<?> builtIn;
 
     public ModelInput(Model<?> model, History history) {
         this.model = model;
         this.history = history;
-        isBuiltIn = ConfiguredModel.of(model).isBuiltIn();
-        engines = ConfiguredModel.of(model).engines();
+        builtIn = ConfiguredModel.of(model).base() instanceof BuiltInModel<?> known ? known : null;
     }
 
     public Operation get(int op) {
-        if (isBuiltIn) {
-            return engines.operation(history, op);
+        if (builtIn != null) {
+            return builtIn.operation(history, op);
         }
         Operation recorded = history.recorded(op);
         if (model.verbatim()) {
             return recorded;
         }
-        String f = history.f(op);
+        String f = nameOf(op, recorded);
         boolean isEcho = f.equals(Operation.WRITE) && history.echoes(op);
         Operation given = copy(recorded, f, isEcho ? null : recorded.result(), recorded);
         if (f.equals(Operation.CAS) && history.outcome(op) == Outcome.FAIL && recorded.outcome() == Outcome.OK) {
@@ -58,7 +56,7 @@ public final class ModelInput {
         for (int op = 0; op < history.size() && !model.verbatim(); op++) {
             String name = history.recorded(op).f();
             String other = written[history.function(op)];
-            if (other != null && !other.equals(name)) {
+            if (other != null && !other.equals(name) && Functions.spelled(other).equals(Functions.spelled(name))) {
                 return "the model " + model.name() + " gets both " + other + " and " + name + " as " + history.f(op)
                         + "; if they differ, return true from verbatim()";
             }
@@ -88,5 +86,11 @@ public final class ModelInput {
                 recorded.completed(),
                 recorded.invokedNanos(),
                 recorded.completedNanos());
+    }
+
+    /** The usual names, such as lock for acquire, are only for the built-in models. */
+    private String nameOf(int op, Operation recorded) {
+        String f = history.f(op);
+        return f.equals(recorded.f()) ? f : Functions.spelled(recorded.f());
     }
 }

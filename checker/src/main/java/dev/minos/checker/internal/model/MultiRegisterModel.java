@@ -1,8 +1,7 @@
 package dev.minos.checker.internal.model;
 
+import dev.minos.checker.Model;
 import dev.minos.checker.NilRead;
-import dev.minos.checker.internal.Engines;
-import dev.minos.checker.internal.MultiRegisterEngines;
 import dev.minos.checker.internal.invariant.UnfitDataException;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
@@ -45,11 +44,6 @@ public final class MultiRegisterModel implements BuiltInModel<Map<Object, @Nulla
     @Override
     public Map<Object, @Nullable Object> initial() {
         return Map.of();
-    }
-
-    @Override
-    public Engines engines() {
-        return new MultiRegisterEngines(this);
     }
 
     @Override
@@ -233,5 +227,10 @@ public final class MultiRegisterModel implements BuiltInModel<Map<Object, @Nulla
     @Override
     public boolean perKey() {
         return false;
+    }
+
+    @Override
+    public Model<?> withInnerSettings(InitialValues otherValues, NilRead otherNilRead) {
+        return new MultiRegisterModel(otherValues, otherNilRead);
     }
 }

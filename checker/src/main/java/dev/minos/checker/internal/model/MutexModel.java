@@ -1,7 +1,5 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.checker.internal.Engines;
-import dev.minos.checker.internal.MutexEngines;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +29,6 @@ public final class MutexModel implements BuiltInModel<Boolean> {
                         "the initial value of a mutex must be held (true) or free (false), not "
                                 + Phrases.value(value));
         };
-    }
-
-    @Override
-    public Engines engines() {
-        return new MutexEngines();
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.checker.internal.Engines;
-import dev.minos.checker.internal.QueueEngines;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -51,11 +49,6 @@ public final class QueueModel implements BuiltInModel<QueueModel.State> {
                     "the initial value of a queue must be a list of elements, not " + Phrases.value(value));
         }
         return initial().with(new ArrayList<>(elements));
-    }
-
-    @Override
-    public Engines engines() {
-        return new QueueEngines();
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.checker.internal.Engines;
-import dev.minos.checker.internal.RegisterEngines;
 import dev.minos.checker.internal.normal.FailedCas;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -44,11 +42,6 @@ public final class RegisterModel implements BuiltInModel<RegisterModel.Content> 
     @Override
     public Content state(Object value) {
         return new Content(value);
-    }
-
-    @Override
-    public Engines engines() {
-        return new RegisterEngines();
     }
 
     @Override

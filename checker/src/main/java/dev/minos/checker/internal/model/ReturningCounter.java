@@ -1,8 +1,7 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.checker.internal.Engines;
-import dev.minos.checker.internal.ReturningCounterEngines;
 import dev.minos.checker.internal.invariant.UnfitDataException;
+import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +31,6 @@ public record ReturningCounter(boolean returnsNew) implements BuiltInModel<Long>
     }
 
     @Override
-    public Engines engines() {
-        return new ReturningCounterEngines(this);
-    }
-
-    @Override
     public @Nullable Long step(Long state, Operation operation) {
         long next = state + CounterModel.amount(this, operation);
         return operation.outcome() != Outcome.OK || state == found(operation) ? next : null;
@@ -60,5 +54,18 @@ public record ReturningCounter(boolean returnsNew) implements BuiltInModel<Long>
     @Override
     public boolean observes(Operation operation) {
         return PLAIN.observes(operation);
+    }
+
+    /** The conventions repeat the value of a row that has no output, which would pass for a result here. */
+    @Override
+    public Operation operation(History history, int op) {
+        Operation operation = history.operation(op);
+        return history.result(op) != history.argument(op) || observes(operation)
+                ? operation
+                : Responses.with(
+                        operation,
+                        operation.f(),
+                        operation.argument(),
+                        history.recorded(op).result());
     }
 }

@@ -1,6 +1,5 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.checker.internal.Engines;
 import dev.minos.checker.internal.model.RegisterModel.Content;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -50,11 +49,6 @@ public record ReturningRegister(RegisterModel register, Set<String> returning, b
     @Override
     public boolean observes(Operation operation) {
         return register.observes(operation);
-    }
-
-    @Override
-    public Engines engines() {
-        return new Engines();
     }
 
     @Override

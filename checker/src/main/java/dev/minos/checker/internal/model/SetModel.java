@@ -1,7 +1,5 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.checker.internal.Engines;
-import dev.minos.checker.internal.SetEngines;
 import dev.minos.checker.internal.invariant.FinalSet;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
@@ -32,11 +30,6 @@ public final class SetModel implements BuiltInModel<GrowingSet> {
                     "the initial value of a set must be a list of elements, not " + Phrases.value(value));
         }
         return GrowingSet.of(FinalSet.elements(value));
-    }
-
-    @Override
-    public Engines engines() {
-        return new SetEngines();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.minos.checker.internal.monitor;
 
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.ModelEngines;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.explain.Explanation;
 import dev.minos.checker.internal.generic.ModelHistory;
@@ -49,8 +50,8 @@ public final class Monitors {
             SearchBudget budget,
             BiFunction<KeyHistory, SearchBudget, Finding> registers) {
         ConfiguredModel<?> configured = ConfiguredModel.of(model);
-        Function<Subject, Monitor> factory = configured.engines().monitor();
-        Object initial = configured.engines().value(initialState);
+        Function<Subject, Monitor> factory = ModelEngines.of(configured).monitor();
+        Object initial = ModelEngines.of(configured).value(initialState);
         return factory == null
                 ? null
                 : new Monitors(new Subject(configured, initial, history, budget, registers), factory);

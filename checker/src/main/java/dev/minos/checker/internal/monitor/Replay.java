@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.monitor;
 
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.ModelEngines;
 import dev.minos.checker.internal.generic.ModelProof;
 import dev.minos.checker.internal.model.AppendModel;
 import dev.minos.checker.internal.model.Drains;
@@ -28,7 +29,7 @@ public final class Replay {
     private Replay() {}
 
     static boolean holds(Subject subject, int[] order) {
-        Predicate<Operation> step = subject.model().engines().replay(subject.model(), subject.initial());
+        Predicate<Operation> step = ModelEngines.of(subject.model()).replay(subject.model(), subject.initial());
         Model<Boolean> replay = new Model<>() {
             @Override
             public String name() {

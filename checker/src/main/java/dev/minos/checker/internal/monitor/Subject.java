@@ -1,5 +1,6 @@
 package dev.minos.checker.internal.monitor;
 
+import dev.minos.checker.internal.ModelEngines;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.model.ConfiguredModel;
@@ -30,13 +31,13 @@ public record Subject(
     static final int SMALL = 64;
 
     Subject of(Monitor.Part part, SearchBudget other) {
-        List<Operation> operations = model.engines().prepare(part.operations(), start(model, part));
+        List<Operation> operations = ModelEngines.of(model).prepare(part.operations(), start(model, part));
         return new Subject(model, part.initial(), ModelHistory.of(model, operations), other, registers);
     }
 
     /** Returns the state in which a part begins. A model with inner keys holds their initial values itself. */
     static <S> S start(ConfiguredModel<S> model, Monitor.Part part) {
-        return model.engines().hasInnerKeys() ? model.initial() : model.state(part.initial());
+        return model.hasInnerKeys() ? model.initial() : model.state(part.initial());
     }
 
     int size() {

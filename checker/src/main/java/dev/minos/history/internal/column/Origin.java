@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isOfRows whether each record is a whole operation
  * @param hasProcesses false if the file names no process
+ * @param keyField where the keys are unless a rule names them: "key", or "value" for independent keys
  * @param rules those of {@code --field}
  * @param unexplained what these rules leave open, as clauses
  * @param file null if {@code --field} does not apply
@@ -19,12 +20,13 @@ import org.jspecify.annotations.Nullable;
 public record Origin(
         boolean isOfRows,
         boolean hasProcesses,
+        String keyField,
         Sources sources,
         List<String> rules,
         List<String> unexplained,
         @Nullable File file) {
     /** The origin of a history that was built in memory. */
-    public static final Origin NONE = new Origin(false, true, Sources.NONE, List.of(), List.of(), null);
+    public static final Origin NONE = new Origin(false, true, "key", Sources.NONE, List.of(), List.of(), null);
 
     /** A file that can be read again. */
     public interface File {
@@ -63,7 +65,7 @@ public record Origin(
         File whole = file;
         return whole == null
                 ? this
-                : new Origin(isOfRows, hasProcesses, sources, rules, unexplained, new Part(whole, part));
+                : new Origin(isOfRows, hasProcesses, keyField, sources, rules, unexplained, new Part(whole, part));
     }
 
     private record Part(File whole, UnaryOperator<History> part) implements File {

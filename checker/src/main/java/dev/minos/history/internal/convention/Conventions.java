@@ -10,7 +10,9 @@ import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.HistoryDraft.Trait;
 import dev.minos.history.internal.column.Originals.Part;
 import dev.minos.history.internal.text.BadInput;
+import java.util.BitSet;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,13 +30,29 @@ public final class Conventions {
         columns = to.columns;
     }
 
-    /** Gives every function its standard name. Call it before {@link #interpret}, if at all. */
-    public void rename() {
+    /** Gives every function the name that the built-in models know. Call it before {@link #interpret}, if at all. */
+    public void renameForBuiltInModels() {
+        BitSet occurring = new BitSet();
+        for (int row = 0; row < columns.size; row++) {
+            occurring.set(columns.f.get(row));
+        }
+        List<String> names = to.functions.all();
+        List<String> standard =
+                occurring.stream().mapToObj(names::get).map(Functions::standard).toList();
+        rename(name -> UsualNames.among(Functions.standard(name), standard));
+    }
+
+    /** Changes only the spelling of the functions. Call it before {@link #interpret}, if at all. */
+    public void respell() {
+        rename(Functions::spelled);
+    }
+
+    private void rename(UnaryOperator<String> naming) {
         List<String> names = to.functions.all();
         short[] ids = new short[names.size()];
         boolean renames = false;
         for (int f = 0; f < ids.length; f++) {
-            ids[f] = to.functions.id(Functions.standard(names.get(f)));
+            ids[f] = to.functions.id(naming.apply(names.get(f)));
             renames |= ids[f] != f;
         }
         boolean isOfRows = to.traits.contains(Trait.ROWS);

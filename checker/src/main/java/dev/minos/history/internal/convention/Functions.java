@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class Functions {
     /** The functions of the built-in models. */
     public static final Set<String> KNOWN = Set.of(
-            "read write delete cas append add inc dec enqueue dequeue drain acquire release generate txn transfer"
+            ("read write delete cas append add remove contains inc dec enqueue dequeue drain acquire release generate txn"
+                            + " transfer")
                     .split(" ", -1));
 
     /** Where a row has one value, that of these is what they returned. */
@@ -25,10 +26,18 @@ public final class Functions {
     public static final Set<String> ON_ONE_KEY =
             Set.of(Operation.READ, Operation.WRITE, Operation.DELETE, Operation.CAS);
 
+    /** The functions that only a set has whose elements can be removed. */
+    public static final Set<String> OF_SETS = Set.of("remove", "contains");
+
     /** The spellings of a step that reads. */
     public static final Set<String> READING_STEPS = Set.of("r", Operation.READ, ":r", ":read");
 
     private Functions() {}
+
+    /** Whether a function with this standard name only asks. A poll is the dequeue of a queue, or the read of a log. */
+    public static boolean isQuery(String f) {
+        return QUERIES.contains(f) || f.equals("poll");
+    }
 
     public static boolean isKnown(String name) {
         return KNOWN.contains(standard(name));
@@ -36,6 +45,11 @@ public final class Functions {
 
     /** The name by which the built-in models know a function. */
     public static String standard(String name) {
+        return UsualNames.function(spelled(name));
+    }
+
+    /** The name under which a model of the user's own gets a function, unless that model is verbatim. */
+    public static String spelled(String name) {
         if (name.equals(Operation.READ) || name.equals(Operation.WRITE)) {
             return name;
         }
@@ -60,7 +74,7 @@ public final class Functions {
 
     /** Whether an event is one that only clients have: the invocation or success of a register operation. */
     public static boolean isOfClient(String name, String type) {
-        String f = standard(name);
+        String f = spelled(name);
         boolean known = f.equals(Operation.READ) || f.equals(Operation.DELETE) || repeatsArgument(f);
         return known && (type.equals("invoke") || type.equals("ok"));
     }

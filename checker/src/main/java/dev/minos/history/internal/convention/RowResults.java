@@ -33,6 +33,8 @@ final class RowResults {
             if (occurs[f] && Functions.QUERIES.contains(name)) {
                 if (to.traits.contains(Trait.OUTPUTS)) {
                     settleQueries(f, name);
+                } else {
+                    dropArguments(f);
                 }
             } else if (occurs[f] && Functions.KNOWN.contains(name) && !Functions.ON_ONE_KEY.contains(name)) {
                 settleUpdates(f, name.equals("acquire") || name.equals("release"));
@@ -44,6 +46,9 @@ final class RowResults {
     private void takeResultsAsOutcomes() {
         boolean onlyCas = true;
         for (int row = 0; row < columns.size; row++) {
+            if (Functions.OF_SETS.contains(to.functions.all().get(columns.f.get(row)))) {
+                return; // The flags of a set say whether it had the element.
+            }
             onlyCas &= columns.result.get(row) == Values.NULL || columns.f.get(row) == to.cas || !isOk(row);
         }
         for (int row = 0; row < columns.size; row++) {
@@ -61,6 +66,15 @@ final class RowResults {
                 }
             }
             columns.reinterpret(Part.RESULT, row, Values.NULL);
+        }
+    }
+
+    /** The reader knows few names of queries, so under any other it has taken the one value for the argument too. */
+    private void dropArguments(int f) {
+        for (int row = 0; row < columns.size; row++) {
+            if (columns.f.get(row) == f && columns.argument.get(row) != Values.NULL) {
+                columns.reinterpret(Part.ARGUMENT, row, Values.NULL);
+            }
         }
     }
 

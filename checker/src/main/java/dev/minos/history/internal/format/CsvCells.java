@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Gives the text of CSV cells a type. Different texts stay different values ({@code 007} is not 7, {@code 1.10} is not
  * 1.1), except for spellings that exporting programs change by themselves: {@code 7.0}, {@code TRUE}, {@code NULL}.
  */
-final class CsvCells {
+public final class CsvCells {
     private static final Pattern WHOLE = Pattern.compile("(0|-?[1-9]\\d{0,99})(?:[.,]0+)?");
     private static final Pattern FRACTION = Pattern.compile("-?\\d{1,17}[.,]\\d{1,17}");
     private static final Pattern BETWEEN_ELEMENTS = Pattern.compile("(?:->|[,;\\s])++");
@@ -30,6 +30,11 @@ final class CsvCells {
 
     CsvCells(Cells cells) {
         typed = new Meanings<>(cells, CsvCells::typedCell);
+    }
+
+    /** Returns whether the text of a cell is a spelling of null. */
+    public static boolean isAbsent(String text) {
+        return text.isBlank() || ABSENT.contains(text.strip());
     }
 
     static @Nullable Object typedCell(@Nullable Object content) {

@@ -8,6 +8,7 @@ import dev.minos.history.internal.column.HistoryDraft.Trait;
 import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.format.RuleMatcher.Match;
 import dev.minos.history.internal.rows.Column;
+import dev.minos.history.internal.rows.Header;
 import dev.minos.history.internal.rows.Row;
 import dev.minos.history.internal.rows.Rows;
 import dev.minos.history.internal.table.Cells;
@@ -53,10 +54,10 @@ final class FieldMapping {
         }
         for (FieldRule rule : this.rules) {
             meanings.add(rule.meaning());
-            for (int dot = rule.field().indexOf('.');
-                    dot >= 0;
-                    dot = rule.field().indexOf('.', dot + 1)) {
-                parents.add(rule.field().substring(0, dot));
+            for (String field : rule.fields(List.of())) {
+                for (int dot = field.indexOf('.'); dot >= 0; dot = field.indexOf('.', dot + 1)) {
+                    parents.add(field.substring(0, dot));
+                }
             }
             if (rule.renames()) {
                 renamings.add(rule);
@@ -83,7 +84,9 @@ final class FieldMapping {
     /** Returns whether a rule names the field, or one inside it. */
     boolean names(String field) {
         return parents.contains(field)
-                || rules.stream().anyMatch(rule -> rule.field().equals(field));
+                || rules.stream()
+                        .anyMatch(rule -> rule.field().equals(field)
+                                || rule.fields(List.of()).contains(field));
     }
 
     /** Returns the standard fields that had content where the field that is named in their place was null. */
@@ -104,7 +107,7 @@ final class FieldMapping {
         nested.add("");
         Table flat = table.flattened(nested, (path, inner) -> parents.contains(path));
         Table to = flat.copy(flat.size());
-        renamings.forEach(rule -> to.remove(rule.field()));
+        renamings.forEach(rule -> rule.fields(flat.names()).forEach(to::remove));
         Map<String, Field> renamed = renamed(flat);
         renamed.forEach((name, field) -> replace(to, name, field));
         ofRows = ofRows != null ? ofRows : !has("invoke") && JsonHistoryReader.isRow(to.record(0));
@@ -126,9 +129,11 @@ final class FieldMapping {
     private Map<String, Field> renamed(Table from) {
         Map<String, Field> renamed = new LinkedHashMap<>();
         for (FieldRule rule : renamings) {
-            String name = rule.meaning().equals("order") ? "time" : rule.meaning();
-            Field source = from.field(rule.field());
-            if (source.occurs(from.size())) {
+            String name = standardName(rule);
+            List<Field> parts =
+                    rule.fields(from.names()).stream().map(from::field).toList();
+            Field source = parts.size() == 1 ? parts.get(0) : from.combined(parts);
+            if (parts.stream().allMatch(part -> part.occurs(from.size()))) {
                 seen.add(rule.field());
             }
             Field earlier = name.equals("ignore") ? null : renamed.putIfAbsent(name, source.copy());
@@ -142,6 +147,16 @@ final class FieldMapping {
             }
         }
         return renamed;
+    }
+
+    /** Returns the name that a rule gives its field. Beside a duration, times keep the units that their names have. */
+    private String standardName(FieldRule rule) {
+        return switch (rule.meaning()) {
+            case "order" -> "time";
+            case "start", "end", "duration" ->
+                rule.meaning() + (has("duration") ? Header.unitSuffix(rule.field()) : "");
+            default -> rule.meaning();
+        };
     }
 
     /** Sets an output to null where a map that would hold it is null. */
@@ -211,7 +226,10 @@ final class FieldMapping {
         void map(int record) {
             Row row = rows.get(record);
             List<RuleMatcher> matched = places.isEmpty() ? List.of() : match(row);
-            if (!matched.isEmpty()) {
+            if (says(matched, "ignore")) {
+                (isOfRows ? row.field(Column.PROCESS) : words.table.field("process")).put(record, "nemesis");
+                return;
+            } else if (!matched.isEmpty()) {
                 markFunction(row, isOfRows ? row.field(Column.F) : words.table.field("f"), matched);
             }
             if (rows.table().cells().whole(row.code(Column.PROCESS)) == Cells.NOT_WHOLE

@@ -3,6 +3,7 @@ package dev.minos.history.internal.format;
 import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.edn.Edn;
 import dev.minos.history.internal.rows.IsoTime;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -16,11 +17,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record FieldRule(
         String meaning, String field, @Nullable String content) {
+    /** The meaning in a proposed rule that only the user can fill in. */
+    public static final String GAP = "MEANING";
+
     /** The outcomes that a rule can mean. If several apply to an operation, the first counts. */
     static final List<String> OUTCOMES = List.of("info", "fail", "absent", "mismatch", "ok");
 
     private static final List<String> FIELDS = List.of(
-            "process type f key value output expected new start end time outcome error actual mode node order ignore"
+            "process type f key value output expected new start end duration time outcome error actual mode node order ignore"
                     .split(" ", -1));
     private static final Set<String> UNSET = Set.of("", "false", "0", "null", "nil", "<nil>");
     private static final Pattern FALSE =
@@ -31,8 +35,14 @@ public record FieldRule(
     public static FieldRule parse(String text) {
         String[] sides = text.split("=", 2);
         String meaning = sides[0];
-        boolean isWord =
-                OUTCOMES.contains(meaning) || Functions.KNOWN.contains(meaning) || meaning.matches("invoke|return");
+        if (meaning.equals(GAP)) {
+            throw new IllegalArgumentException(
+                    "--field is '" + text + "'; put what that means in place of " + GAP + ".");
+        }
+        boolean isWord = (meaning.equals("ignore") && text.contains(":"))
+                || OUTCOMES.contains(meaning)
+                || Functions.KNOWN.contains(meaning)
+                || meaning.matches("invoke|return");
         if (sides.length < 2 || sides[1].isEmpty() || !(isWord || FIELDS.contains(meaning))) {
             throw new IllegalArgumentException("--field is '" + text + "', expected MEANING=FIELD for "
                     + String.join(", ", FIELDS) + "; or MEANING=FIELD[:CONTENT] for invoke, return, "
@@ -50,24 +60,28 @@ public record FieldRule(
 
     /** Returns the option that states these rules, quoted for a shell. */
     public static String option(List<String> rules) {
-        String all = String.join(",", rules);
-        return "--field " + (all.matches("[\\w.,:=-]*") ? all : "'" + all.replace("'", "'\\''") + "'");
+        return "--field " + quoted(String.join(",", rules));
     }
 
-    /** Returns the advice to append to a refusal, which is empty if there is no guess. */
-    public static String advice(List<String> guess) {
-        return guess.isEmpty() ? "" : ". If this guess is right, add " + option(guess);
+    /** Returns a word as a shell needs it. */
+    public static String quoted(String word) {
+        return word.matches("[\\w.,:=+/@%-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    boolean renames() {
+    /** Returns the fields that the rule names. A key may have several, unless a field has the whole name. */
+    public List<String> fields(Collection<String> ofFile) {
+        return meaning.equals("key") && !ofFile.contains(field) ? List.of(field.split("\\+", -1)) : List.of(field);
+    }
+
+    public boolean renames() {
         return content == null;
     }
 
-    boolean isFlag() {
+    public boolean isFlag() {
         return "true".equals(content) || "false".equals(content);
     }
 
-    boolean holds(@Nullable Object found) {
+    public boolean holds(@Nullable Object found) {
         return isFlag() ? isTrue(found) == "true".equals(content) : text(found).equals(content);
     }
 

@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record HistoryFile(Path file, ReadOptions options, List<String> fields, List<Path> joined, Kept kept) {
     /** Why a file is refused for a model of the user's own. */
-    public static final String FALSE_RESULT = "\"result\" is false, which may be an output or a failure";
+    public static final String FALSE_RESULT =
+            "\"result\" is false, which may be an output or a failure; say which with --field output=result or --field outcome=result";
 
     public HistoryFile(Path file, ReadOptions options, List<String> fields) {
         this(file, options, fields, List.of());
@@ -175,8 +176,10 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
     /** Adds the meaning that the built-in models give to what the reader recorded; throws a {@link BadInput} if it has none. */
     private static void interpret(HistoryDraft draft, Naming naming, ReadOptions.Keys keys) {
         Conventions conventions = new Conventions(draft);
-        if (naming != Naming.AS_WRITTEN || draft.traits.contains(Trait.ANY_SPELLING)) {
-            conventions.rename();
+        if (naming == Naming.STANDARD) {
+            conventions.renameForBuiltInModels();
+        } else if (naming == Naming.FOR_OWN_MODEL || draft.traits.contains(Trait.ANY_SPELLING)) {
+            conventions.respell();
         }
         conventions.interpret();
         if (keys != ReadOptions.Keys.INDEPENDENT && (naming == Naming.STANDARD || draft.traits.contains(Trait.ROWS))) {
@@ -235,23 +238,29 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
      * syntax. Unknown outcomes stay as they are. The table is empty if the fields of the format have no names.
      */
     public Table table() throws IOException {
-        synchronized (kept) {
-            FileTable read = kept.records.get();
-            if (read == null || (read.refusal() != null && !kept.hadRules)) {
-                read = joined.isEmpty() ? records() : JoinedFiles.read(this, true, Map.of());
-                kept.set(read, true);
-            }
-            synchronized (read.table().cells()) {
-                try {
-                    return mapping().forSample().apply(read.table());
-                } catch (BadInput beyondALimit) {
-                    return read.table().copy(0);
-                }
+        Table written = records();
+        synchronized (written.cells()) {
+            try {
+                return mapping().forSample().apply(written);
+            } catch (BadInput beyondALimit) {
+                return written.copy(0);
             }
         }
     }
 
-    private FileTable records() throws IOException {
+    /** Returns the records of {@link #table} as they are written. The caller must not change them. */
+    public Table records() throws IOException {
+        synchronized (kept) {
+            FileTable read = kept.records.get();
+            if (read == null || (read.refusal() != null && !kept.hadRules)) {
+                read = joined.isEmpty() ? readRecords() : JoinedFiles.read(this, true, Map.of());
+                kept.set(read, true);
+            }
+            return read.table();
+        }
+    }
+
+    private FileTable readRecords() throws IOException {
         Format format = Format.JSON;
         Table table = FileTable.tableFor(format);
         HistoryFormatException refusal = null;

@@ -99,7 +99,7 @@ final class MappedResponses {
         }
         table.marks.set(record, ground.ordinal());
         boolean fails = ground == Ground.ABSENT
-                && !Functions.QUERIES.contains(completion.f())
+                && !Functions.isQuery(completion.f())
                 && !completion.f().equals(Operation.DELETE);
         return fails ? "fail" : outcome;
     }

@@ -15,11 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Decides how an operation ended, in the same way for a row and for an event. An instance serves one thread and one
  * file.
  */
-public final class OutcomeRules {
-    /** The end of the refusal of unknown words. */
-    public static final String MEANINGS =
-            "MEANING is ok, fail (definitely no effect), info (indeterminate), absent (the key"
-                    + " was not found) or mismatch (a cas saw another value)";
+final class OutcomeRules {
 
     /**
      * What a row or a completion event says about the end of its operation.
@@ -139,14 +135,19 @@ public final class OutcomeRules {
         boolean isOverruled =
                 reporting != null && rule.holds(null) && !rule.field().equals(reporting);
         return switch (rule.meaning()) {
-            case "absent" ->
-                (Functions.QUERIES.contains(completion.f())
-                                || (completion.f().equals(Operation.DELETE) && matcher.hasContent())
-                                || (READING_UPDATES.contains(completion.f()) && matcher.hasContent() && !rule.isFlag()))
-                        && !isOverruled;
+            case "absent" -> mayFindNothing(completion.f(), matcher) && !isOverruled;
             case Operation.MISMATCH -> completion.f().equals(Operation.CAS) && !isOverruled;
             default -> true;
         };
+    }
+
+    private static boolean mayFindNothing(String f, RuleMatcher matcher) {
+        if (Functions.isQuery(f)) {
+            return true;
+        } else if (!matcher.hasContent() || matcher.concerns(Column.VALUE)) {
+            return false;
+        }
+        return f.equals(Operation.DELETE) || (READING_UPDATES.contains(f) && !matcher.rule.isFlag());
     }
 
     /** Refuses unknown words, because only the user knows what they mean. */
@@ -161,8 +162,7 @@ public final class OutcomeRules {
             throw new BadInput(
                     first.line(),
                     '"' + field + "\" has outcomes that Minos does not know: " + unknownWords
-                            + ". Say what each means with --field and rules of the form MEANING=" + field
-                            + ":WORD, where " + MEANINGS);
+                            + "; give each a rule of --field, such as info=" + field + ":WORD");
         }
         if (notOk > 0) {
             // A flag has no third state, but a field of words may have another word for success.

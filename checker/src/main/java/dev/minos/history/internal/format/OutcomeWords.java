@@ -24,8 +24,8 @@ public final class OutcomeWords {
     /** Null if the word, in lower case and without punctuation, is no outcome. */
     public static @Nullable Outcome of(String word) {
         return switch (word) {
-            case "ok", "success", "succeeded", "true" -> Outcome.OK;
-            case "fail", "failed", "failure", "false", Operation.MISMATCH -> Outcome.FAIL;
+            case "ok", "success", "succeeded", "committed", "true" -> Outcome.OK;
+            case "fail", "failed", "failure", "aborted", "rejected", "false", Operation.MISMATCH -> Outcome.FAIL;
             case "info", "unknown", "indeterminate", "timeout", "timedout" -> Outcome.INFO;
             default -> null;
         };

@@ -56,10 +56,10 @@ final class RowHistory {
     /** For each row the number of its operation; -1 for the nemesis. */
     private final int[] operations;
 
-    private RowHistory(RowFiles files, ReadOptions reading) {
+    private RowHistory(RowFiles files, ReadOptions reading, FieldMapping mapping) {
         this.files = files;
         rows = files.rows();
-        timeline = new Timeline(files, reading.timeUnit());
+        timeline = new Timeline(files, reading.timeUnit(), mapping.has("duration"));
         processes = new ProcessNumbers(rows);
         alike = files.groups();
         rows.split(
@@ -91,16 +91,14 @@ final class RowHistory {
         Arrays.fill(operations, -1);
     }
 
-    static HistoryDraft of(RowFiles files, ReadOptions reading, List<String> notes) {
+    static HistoryDraft of(RowFiles files, ReadOptions reading, FieldMapping mapping, List<String> notes) {
         String ignored = RowFiles.ignored(files.rows().headers().stream());
         if (!ignored.isEmpty()) {
             OutcomeWords.refuseIgnoredColumn(files.rows());
         }
-        RowHistory history = new RowHistory(files, reading);
+        RowHistory history = new RowHistory(files, reading, mapping);
         notes.forEach(history.to::note);
-        if (!ignored.isEmpty()) {
-            history.to.note("ignored columns: " + ignored);
-        }
+
         history.build();
         history.addNotes();
         return history.to;

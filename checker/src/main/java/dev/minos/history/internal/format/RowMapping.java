@@ -63,7 +63,10 @@ final class RowMapping {
             replace(row, Column.RESULT, null);
         } else if (says(matched, "info") && (completion.errorField() == null || !hasEnd(row, matched))) {
             // The end may be a placeholder. A real one stays with an error, which may be a response.
-            replace(row, Column.END, null);
+            if (row.header().has(Column.START)) {
+                replace(row, Column.END, null);
+                replace(row, Column.DURATION, null);
+            }
         }
     }
 
@@ -80,6 +83,9 @@ final class RowMapping {
     }
 
     private static boolean hasEnd(Row row, List<RuleMatcher> matched) {
+        if (row.header().has(Column.DURATION)) {
+            return FieldRule.time(FieldRule.text(row.get(Column.DURATION))) >= 0;
+        }
         return matched.stream().noneMatch(matcher -> matcher.concerns(Column.END))
                 && FieldRule.time(FieldRule.text(row.get(Column.END)))
                         >= FieldRule.time(FieldRule.text(row.get(Column.START)));

@@ -259,7 +259,7 @@ final class RowMeanings {
                 throw row.bad(Column.F, "expected a function: read, write, cas, …");
             }
             String written = (text.startsWith(":") ? text.substring(1) : text).intern();
-            String standard = Functions.standard(written).intern();
+            String standard = Functions.spelled(written).intern();
             name = new Name(written, standard, Functions.QUERIES.contains(standard));
             names.put(text, name);
         }

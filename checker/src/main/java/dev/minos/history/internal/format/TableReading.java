@@ -204,6 +204,6 @@ final class TableReading {
             }
         }
         sources.tears().sort(Comparator.comparingLong(Sources.Tear::line));
-        return RowHistory.of(files, options, ofFiles);
+        return RowHistory.of(files, options, mapping, ofFiles);
     }
 }

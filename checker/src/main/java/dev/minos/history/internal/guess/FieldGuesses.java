@@ -2,16 +2,17 @@ package dev.minos.history.internal.guess;
 
 import static dev.minos.history.internal.format.FieldRule.time;
 
-import dev.minos.history.Outcome;
 import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.convention.Meaning;
+import dev.minos.history.internal.convention.UsualNames;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.JepsenEvents;
-import dev.minos.history.internal.format.OutcomeWords;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.Header;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +32,11 @@ import org.jspecify.annotations.Nullable;
 final class FieldGuesses {
     private static final int MOST_WORDS = 8;
     private static final String UPDATES = "write|append|add|enqueue|txn";
+    private static final String WITHOUT_KEYS = "txn|transfer|generate|send|assign|subscribe";
+    private static final String KEYS =
+            "(?i)(.*[._])?(k|name|path|account|counter|lock|queue|register|resource|row|object)(_?id)?";
+    private static final String OUTCOMES = "(?i).*(status|code|sqlstate)|rc|committed|applied|acked";
+    private static final String PROCESSES = "(?i)tid|(session|conn(ection)?|goroutine|actor)(_?id)?";
     private static final String DURATIONS =
             "(?i).*(duration|latency|elapsed).*|(.*[._])?(dur|lat|took|rtt)(_?[num]?s)?";
 
@@ -43,9 +49,12 @@ final class FieldGuesses {
     private final Map<String, String> codes = new HashMap<>();
     private final List<String> layout = new ArrayList<>();
     private final Map<Integer, Integer> invocations = new HashMap<>();
+    private final List<FieldRule> given;
     private String invoke = "";
 
-    FieldGuesses(FieldSample sample) {
+    /** Guesses what the given rules leave open. */
+    FieldGuesses(FieldSample sample, List<FieldRule> given) {
+        this.given = given;
         records = sample.records;
         all = IntStream.range(0, records.size()).boxed().toList();
         Set<String> names = new LinkedHashSet<>();
@@ -54,16 +63,17 @@ final class FieldGuesses {
                 .filter(field -> FieldRule.isPrintable(field) && !field.contains(":"))
                 .limit(FieldSample.MOST_FIELDS)
                 .toList());
+        given.forEach(rule -> adopt(rule, names));
         take(
                 "type",
                 field -> contents(field).size() > MOST_WORDS
                                 || invocationWord(field).isEmpty()
                         ? 0
                         : 1);
-        invoke = invocationWord(field("type"));
+        invoke = invoke.isEmpty() ? invocationWord(field("type")) : invoke;
         take("f", field -> !holdsFunctions(field) ? 0 : Header.columnOf(field) == Column.F ? 2 : 1);
         byNames();
-        take("f", field -> field.matches("(?i).*(kind|type|op|cmd)") ? 1 : 0);
+        take("f", field -> field.matches("(?i).*(kind|type|op|cmd|command|verb)") ? 1 : 0);
         if (!knows("f")) {
             return;
         }
@@ -72,44 +82,118 @@ final class FieldGuesses {
         } else {
             events();
         }
-        functionCodes();
+        functions();
         values();
-        Predicate<String> saysOk = word -> outcome(word) == Outcome.OK && !word.equalsIgnoreCase("true");
-        take("outcome", field -> contents(field).stream().anyMatch(saysOk) ? 1 : 0);
+        take("outcome", field -> holdsOutcomes(field) ? 1 : 0);
+        take("key", this::likenessToKey);
+        take("process", field -> invoke.isEmpty() && field.matches(PROCESSES) ? 1 : 0);
         renames(new Header(List.copyOf(names)));
-        if (layout.contains("output=" + field("output"))) {
-            layout.addAll(answers());
+    }
+
+    private void adopt(FieldRule rule, Set<String> names) {
+        free.removeAll(rule.fields(names));
+        if (rule.renames()) {
+            fields.putIfAbsent(rule.meaning(), rule.field());
+        } else if (rule.meaning().equals("invoke")) {
+            fields.putIfAbsent("type", rule.field());
+            invoke = String.valueOf(rule.content());
+        } else if (Functions.KNOWN.contains(rule.meaning())) {
+            fields.putIfAbsent("f", rule.field());
+            codes.put(String.valueOf(rule.content()), rule.meaning());
+        } else if (!fields.containsValue(rule.field()) && (Header.columnOf(rule.field()) != null || holdsWords(rule))) {
+            free.add(rule.field());
         }
+    }
+
+    /** A field of which rules explain some words may have more words to explain. */
+    private static boolean holdsWords(FieldRule rule) {
+        return rule.field().matches(OUTCOMES) && !rule.isFlag();
+    }
+
+    /** Returns whether a rule of the user names the field. */
+    boolean isGiven(String field) {
+        return given.stream().anyMatch(rule -> rule.field().equals(field));
+    }
+
+    /** A field of outcomes has such a name, or a usual word of success, and the reads that return data agree in it. */
+    private boolean holdsOutcomes(String field) {
+        boolean saysOk = contents(field).stream()
+                .anyMatch(word -> !word.equals("true") && UsualNames.meaning(field, word) == Meaning.OK);
+        List<Integer> withData = where(this::returnsData);
+        Set<String> ofData = contents(withData, field);
+if (contents(field("type")).contains("ok") || ofData.size() > 1 || ofData.contains("false")) {
+            return false;
+        } else if (field.matches(OUTCOMES)) {
+            return !contents(field).isEmpty() && contents(field).size() <= 4 * MOST_WORDS;
+        }
+        return saysOk && withData.stream().allMatch(r -> UsualNames.meaning(field, cell(r, field)) == Meaning.OK);
+    }
+
+    /** A key recurs, and either has a usual name, or each read returns what was written under its content. */
+    private double likenessToKey(String field) {
+        List<Integer> requests = where(r -> invoke.isEmpty() || !completes(r));
+        int keys = contents(requests, field).size();
+        if (keys < 2 || 2 * keys > requests.size()) {
+            return 0;
+        } else if (requests.stream().anyMatch(r -> cell(r, field).isEmpty() || f(r).matches(WITHOUT_KEYS))) {
+            return 0;
+        }
+        long pairs = requests.stream()
+                .map(r -> List.of(cell(r, field), get(r, "process")))
+                .distinct()
+                .count();
+        boolean namesProcess =
+                pairs == keys && pairs == contents(field("process")).size();
+        return (field.matches(KEYS) && !namesProcess ? 1 : 0) + (separatesValues(field, requests) ? 2 : 0);
+    }
+
+    private boolean separatesValues(String field, List<Integer> requests) {
+        Map<String, Set<String>> writers = new HashMap<>();
+        where(requests, r -> f(r).matches(UPDATES))
+                .forEach(r -> writers.computeIfAbsent(get(r, "value"), first -> new HashSet<>())
+                        .add(cell(r, field)));
+        List<Integer> reads = where(r -> returnsData(r) && writers.containsKey(result(r)));
+        Predicate<Integer> agrees =
+                r -> Set.of(cell(invocations.getOrDefault(r, r), field)).equals(writers.get(result(r)));
+        // A field that changes seldom, such as the term, agrees because reads return recent writes.
+        long changes = IntStream.range(1, requests.size())
+                .filter(i -> !cell(requests.get(i), field).equals(cell(requests.get(i - 1), field)))
+                .count();
+        return reads.size() >= MOST_WORDS && reads.stream().allMatch(agrees) && 3 * changes > requests.size();
+    }
+
+    /** Returns the meaning of each field that has one. */
+    Map<String, String> meanings() {
+        Map<String, String> meanings = new HashMap<>();
+        fields.forEach((meaning, field) -> meanings.merge(field, meaning, (one, other) -> one + ", " + other));
+        return meanings;
+    }
+
+    /** Returns the function that a word of the file means, or the word in its standard spelling. */
+    String function(String word) {
+        return codes.getOrDefault(word, Functions.standard(word));
+    }
+
+    boolean isOfEvents() {
+        return !invoke.isEmpty();
+    }
+
+    boolean isInvocation(Map<String, String> record) {
+        return !invoke.isEmpty() && invoke.equals(record.get(field("type")));
     }
 
     /** The rules that say where the parts of an operation are; empty if the reader finds them by itself. */
     List<String> layout() {
-        return layout.stream().filter(FieldRule::isPrintable).toList();
+        List<String> stated = given.stream().map(FieldRule::toString).toList();
+        return layout.stream()
+                .filter(rule -> FieldRule.isPrintable(rule) && !stated.contains(rule))
+                .distinct()
+                .toList();
     }
 
     /** The field that holds the results of reads. */
     String resultField() {
         return field(knows("output") ? "output" : "value");
-    }
-
-    /** The rules for the documented words of failure among the results, such as timeout, that no operation wrote. */
-    List<String> answers() {
-        Set<String> words = contents(where(this::completes), resultField());
-        words.removeAll(contents(where(r -> !Functions.QUERIES.contains(f(r))), field("value")));
-        return words.stream()
-                .filter(word -> outcome(word) != null && outcome(word) != Outcome.OK && !word.equalsIgnoreCase("false"))
-                .map(word -> meaning(word) + "=" + resultField() + ":" + word)
-                .toList();
-    }
-
-    private static String meaning(String outcome) {
-        return Header.plain(outcome.equalsIgnoreCase("mismatch") ? outcome : String.valueOf(outcome(outcome)));
-    }
-
-    /** The field of durations that the rows have in place of a start or an end; null if there is none. */
-    @Nullable
-    String duration() {
-        return knows("start") && knows("end") ? null : fields.get("duration");
     }
 
     /** The rule for a top-level field of unknown name whose contents are all functions; null if there is none. */
@@ -120,7 +204,8 @@ final class FieldGuesses {
     }
 
     private boolean holdsFunctions(String field) {
-        return !contents(field).isEmpty() && contents(field).stream().allMatch(Functions::isKnown);
+        return !contents(field).isEmpty()
+                && contents(field).stream().allMatch(word -> word.length() > 1 && Functions.isKnown(word));
     }
 
     /** Keeps the fields that the reader would not find, or would take for something else. */
@@ -132,6 +217,18 @@ final class FieldGuesses {
             found.put(meaning(column), invoke.isEmpty() ? inRows : ofEvents ? column.label() : "");
         }
         found.keySet().removeIf(meaning -> !knows(meaning) || field(meaning).equals("err"));
+        found.keySet()
+                .removeIf(meaning ->
+                        given.stream().anyMatch(rule -> rule.meaning().equals(meaning)));
+        if (isGiven(field("f"))) {
+            found.remove("f");
+        }
+        if (knows("start") && knows("end")) {
+            found.remove("duration");
+            fields.remove("duration");
+        } else if (knows("duration") && Header.unitSuffix(field("duration")).isEmpty()) {
+            found.computeIfPresent("duration", (meaning, field) -> "");
+        }
         found.keySet().removeIf(meaning -> field(meaning).equals(found.get(meaning)));
         Stream<String> rules = found.keySet().stream().map(meaning -> meaning + "=" + field(meaning));
         layout.addAll(0, rules.toList());
@@ -144,30 +241,40 @@ final class FieldGuesses {
     /** A nested field is known by the last part of its path. */
     private void byNames() {
         for (String field : free.stream()
-                .sorted(Comparator.comparing((String name) -> name.contains(".")))
+                .sorted(Comparator.comparing((String name) -> name.contains("."))
+                        .thenComparing(name -> name.equalsIgnoreCase("result")))
                 .toList()) {
-            Column column = Header.columnOf(field.substring(field.lastIndexOf('.') + 1));
-            String meaning = column == null ? "" : meaning(column);
-            if (column == Column.VALUE && knows("value") && field.matches("(?i).*new.*")) {
-                meaning = "new";
-            } else if ((column == Column.VALUE && field.matches("(?i)(out|re[spt]).*\\..*"))
-                    || (column == Column.OUTCOME
-                            && field.matches("(?i).*result")
-                            && !contents(field).stream().allMatch(word -> word.matches("\\D{2,}")))) {
-                meaning = "output";
-            }
-            // Beside a type that states the outcome, a flag such as "ok" means something else.
-            boolean isFlag = column == Column.OUTCOME
-                    && (field.contains(".") || contents(field("type")).contains("ok"));
-            boolean isTime = column == Column.START || column == Column.END;
-            if (column != null
-                    && !(isFlag && meaning.equals("outcome"))
-                    && !(isTime && (!invoke.isEmpty() || contents(field).contains("true")))
-                    && fields.putIfAbsent(meaning, field) == null) {
+            String meaning = meaningByName(field);
+            if (meaning != null && fields.putIfAbsent(meaning, field) == null) {
                 free.remove(field);
             }
         }
         free.removeIf(field -> !invoke.isEmpty() && JepsenEvents.FIELDS.contains(field));
+    }
+
+    private @Nullable String meaningByName(String field) {
+        Column column = Header.columnOf(field.substring(field.lastIndexOf('.') + 1));
+        if (column == null) {
+            return null;
+        }
+        return switch (column) {
+            case VALUE -> {
+                if (knows("value") && field.matches("(?i).*new.*")) {
+                    yield "new";
+                }
+                yield field.matches("(?i)(out|re[spt]).*\\..*") ? "output" : "value";
+            }
+            case OUTCOME -> {
+                if (field.matches("(?i).*result")
+                        && (knows("outcome") || !contents(field).stream().allMatch(word -> word.matches("\\D{2,}")))) {
+                    yield "output";
+                }
+                // Beside a type that states the outcome, a flag such as "ok" means something else.
+                yield field.contains(".") || contents(field("type")).contains("ok") ? null : "outcome";
+            }
+            case START, END, DURATION -> !invoke.isEmpty() || contents(field).contains("true") ? null : meaning(column);
+            default -> meaning(column);
+        };
     }
 
     private String invocationWord(String field) {
@@ -184,6 +291,13 @@ final class FieldGuesses {
         List<String> ends = knows("end") ? List.of(field("end")) : free;
         take("start", start -> ends.stream().map(end -> closeness(start, end)).reduce(0.0, Math::max));
         take("end", end -> closeness(field("start"), end));
+        if (knows("duration") && !knows("start") && !knows("end")) {
+            // A lone time may be the start or the end.
+            free.stream()
+                    .filter(field -> field.matches("(?i).*(time|ts|stamp|at)(_?[num]?s)?"))
+                    .limit(1)
+                    .forEach(time -> layout.add(FieldRule.GAP + "=" + time));
+        }
         contents(where(r -> time(get(r, "end")) <= 0 && time(get(r, "end")) < time(get(r, "start"))), field("end"))
                 .stream()
                 .limit(1)
@@ -203,17 +317,8 @@ final class FieldGuesses {
     }
 
     private void events() {
-        for (String word : contents(field("type"))) {
-            String condition = "=" + field("type") + ":" + word;
-            if (JepsenEvents.isType(Header.plain(word))) {
-                continue;
-            } else if (word.equals(invoke)) {
-                layout.add("invoke" + condition);
-            } else if (outcome(word) != null) {
-                layout.add(meaning(word) + condition);
-            } else if (word.matches("(?i)ret(urn.*)?|res(p.*|ult)?|rep(l.*)?|end|done|comp(let.*)?|fin.*")) {
-                layout.add("return" + condition);
-            }
+        if (!invoke.equalsIgnoreCase("invoke")) {
+            layout.add("invoke=" + field("type") + ":" + invoke);
         }
         // Without concurrency the events of a key alternate too, but a process is more often a number.
         take("process", field -> !pair(field) ? 0 : cell(0, field).matches("\\d+") ? 2 : 1);
@@ -250,25 +355,54 @@ final class FieldGuesses {
         return true;
     }
 
-    /** A function that is a digit or a letter is known by the fields that its operations fill. */
-    private void functionCodes() {
-        for (String code : contents(field("f")).stream()
-                .filter(f -> f.length() == 1)
-                .sorted()
-                .toList()) {
-            Predicate<String> fills =
-                    meaning -> all.stream().anyMatch(r -> get(r, "f").equals(code) && FieldRule.isSet(get(r, meaning)));
-            boolean reads = knows("output") ? fills.test("output") && !fills.test("value") : code.matches("(?i)[0rg]");
-            String update = !fills.test("value") && knows("value")
-                    ? "delete"
-                    : codes.containsValue("write") ? "append" : "write";
-            codes.put(code, fills.test("expected") ? "cas" : reads ? "read" : update);
-            layout.add(codes.get(code) + "=" + field("f") + ":" + code);
+    /** An unknown function is guessed from a part of its name, and a digit or a letter from the fields that it fills. */
+    private void functions() {
+        for (String word : contents(field("f")).stream().sorted().toList()) {
+            if (codes.containsKey(word) || Functions.isKnown(word)) {
+                continue;
+            }
+            String guess = word.length() == 1 ? byFilledFields(word) : UsualNames.resembled(word);
+            if (guess != null) {
+                codes.put(word, guess);
+            }
         }
     }
 
-    /** Reads return what was written. The key is left to the doubts, which try every unused field. */
+    private String byFilledFields(String code) {
+        Predicate<String> fills =
+                meaning -> all.stream().anyMatch(r -> get(r, "f").equals(code) && FieldRule.isSet(get(r, meaning)));
+        if (fills.test("expected")) {
+            return "cas";
+        } else if (knows("output") ? fills.test("output") && !fills.test("value") : code.matches("(?i)[0g]")) {
+            return "read";
+        } else if (knows("value") && !fills.test("value")) {
+            return "delete";
+        }
+        return codes.containsValue("write") ? "append" : "write";
+    }
+
+    /** An increment with an amount is an add. */
+    private void amounts() {
+        List<Integer> increments = where(r -> f(r).equals("inc"));
+        free.stream()
+                .filter(field -> field.matches("(?i)delta|amount|by")
+                        && !contents(increments, field).isEmpty())
+                .findAny()
+                .ifPresent(amount -> {
+                    contents(increments, field("f")).forEach(word -> codes.put(word, "add"));
+                    fields.computeIfAbsent("output", none -> fields.get("value"));
+                    fields.put("value", amount);
+                });
+        free.remove(field("value"));
+    }
+
+    /** Reads return what was written. */
     private void values() {
+        amounts();
+        List<Integer> questions = where(r -> completes(r) && f(r).equals("contains"));
+        take(
+                "output",
+                field -> contents(questions, field).stream().anyMatch(flag -> flag.matches("true|false")) ? 1 : 0);
         List<Integer> writes = where(r -> f(r).matches(UPDATES));
         List<Integer> reads = reads();
         if (contents(writes, field("value")).isEmpty() && !writes.isEmpty() && knows("value")) {
@@ -281,6 +415,12 @@ final class FieldGuesses {
                 "value",
                 field -> contents(writes, field).stream().anyMatch(returned::contains)
                         ? contents(writes, field).size() + free.indexOf(field) / 100.0
+                        : 0);
+        take(
+                "value",
+                field -> field.matches("(?i)delta|amount|item|element|member")
+                                && !contents(writes, field).isEmpty()
+                        ? 1
                         : 0);
         Set<String> written = contents(writes, field("value"));
         if (reads.stream().noneMatch(this::returnsData)) {
@@ -304,6 +444,12 @@ final class FieldGuesses {
                                             .anyMatch(text -> kinds.contains(kind(text)) && !FieldRule.isBoolean(text))
                             ? 1
                             : 0);
+            take(
+                    "output",
+                    field -> field.matches("(?i)ret(urn)?_?val(ue)?|response|reply")
+                                    && !contents(reads, field).isEmpty()
+                            ? 1
+                            : 0);
         }
     }
 
@@ -324,10 +470,6 @@ final class FieldGuesses {
         free.remove(field(meaning));
     }
 
-    private static @Nullable Outcome outcome(String word) {
-        return OutcomeWords.of(Header.plain(word));
-    }
-
     private List<Integer> reads() {
         return where(r -> completes(r) && Functions.QUERIES.contains(f(r)));
     }
@@ -345,8 +487,7 @@ final class FieldGuesses {
     }
 
     private String f(int r) {
-        String f = get(invocations.getOrDefault(r, r), "f");
-        return codes.getOrDefault(f, Functions.standard(f));
+        return UsualNames.among(function(get(invocations.getOrDefault(r, r), "f")), List.of("enqueue"));
     }
 
     boolean knows(String meaning) {

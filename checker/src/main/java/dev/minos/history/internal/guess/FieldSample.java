@@ -1,6 +1,7 @@
 package dev.minos.history.internal.guess;
 
 import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.format.CsvCells;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.Header;
@@ -8,74 +9,64 @@ import dev.minos.history.internal.table.Cells;
 import dev.minos.history.internal.table.Field;
 import dev.minos.history.internal.table.Table;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Keeps the first records of a file as flat text, and later ones of a new shape, such as a rare timeout. One thread. */
+/**
+ * The records of a file as flat text, with a sample to guess from: the first records, and the first that has each field.
+ * Instances are for one thread.
+ */
 final class FieldSample {
     static final int FIRST = 1_000;
     static final int MOST_FIELDS = 40;
-    static final int MOST_READ = 200_000;
+
+    private static final int LONGEST = 200;
 
     final List<Map<String, String>> records = new ArrayList<>();
-    private final Map<Integer, Integer> shapes = new HashMap<>();
+    private final Table table;
+    private final List<FieldRule> rules;
 
-    private FieldSample() {}
-
-    static FieldSample of(Table table, int mostRead) {
-        FieldSample sample = new FieldSample();
-        int read = 0;
-        for (; read < Math.min(table.size(), mostRead) && sample.records.size() <= 5 * FIRST; read++) {
-            sample.add(table.record(read), read);
-        }
+    FieldSample(Table table, List<FieldRule> rules) {
+        this.table = table;
+        this.rules = rules;
+        TreeSet<Integer> chosen = new TreeSet<>();
+        IntStream.range(0, Math.min(table.size(), FIRST)).forEach(chosen::add);
         // A field that is rare must get the meaning that it has in a short file.
         for (String name : table.names().stream().limit(MOST_FIELDS).toList()) {
             Field field = table.field(name);
-            int first = 0;
-            while (first < table.size() && Cells.isNull(field.code(first))) {
-                first++;
-            }
-            if (first >= read && first < table.size()) {
-                sample.add(table.record(first), first);
-            }
+            IntStream.range(0, table.size())
+                    .filter(record -> !Cells.isNull(field.code(record)))
+                    .findFirst()
+                    .ifPresent(chosen::add);
         }
-        return sample;
+        chosen.stream().map(this::record).filter(record -> !isOfNemesis(record)).forEach(records::add);
     }
 
-    private void add(Map<String, @Nullable Object> record, int position) {
-        Map<String, @Nullable Object> flat = new LinkedHashMap<>();
-        Table.flatten("", record, FieldSample::isStruct, flat::put);
-        int shape = 0;
-        for (var field : flat.entrySet()) {
-            shape = field.getValue() == null ? shape : 31 * shape + shape(field.getKey(), field.getValue());
-        }
-        if (shapes.getOrDefault(shape, 0) >= 2 && position >= FIRST) {
-            return;
-        }
+    /** Returns all records of the clients. */
+    Stream<Map<String, String>> all() {
+        return IntStream.range(0, table.size()).mapToObj(this::record).filter(record -> !isOfNemesis(record));
+    }
+
+    private Map<String, String> record(int number) {
         Map<String, String> texts = new LinkedHashMap<>();
-        flat.forEach((name, content) -> {
-            if (content != null) {
-                String text = FieldRule.text(content);
-                texts.put(name, text.substring(0, Math.min(text.length(), 200)));
+        Table.flatten("", table.record(number), this::opens, (name, content) -> {
+            boolean isNull = content == null || (table.cells().areTexts() && CsvCells.isAbsent(content.toString()));
+            String text = FieldRule.text(content);
+            if (!isNull) {
+                texts.put(name, text.substring(0, Math.min(text.length(), LONGEST)));
             }
         });
-        if (!isOfNemesis(texts)) {
-            shapes.merge(shape, 1, Integer::sum);
-            records.add(texts);
-        }
+        return texts;
     }
 
-    /** A word stands for itself, and anything else for whether it is zero or negative. */
-    private static int shape(String name, Object content) {
-        String text = content instanceof Long number ? (number > 0 ? "1" : "0") : FieldRule.text(content);
-        boolean isWord = !name.equals("key") && !name.equals("value");
-        for (int at = 0; isWord && at < text.length(); at++) {
-            isWord = !Character.isDigit(text.charAt(at));
-        }
-        return 31 * name.hashCode() + (isWord ? text.hashCode() : text.equals("0") || text.startsWith("-") ? 1 : 0);
+    private boolean opens(String path, Object content) {
+        return rules.stream().noneMatch(rule -> rule.field().equals(path))
+                && (isStruct(path, content)
+                        || rules.stream().anyMatch(rule -> rule.field().startsWith(path + ".")));
     }
 
     /** If no field has the name of a process, a record of a client is known by its function. */
@@ -95,10 +86,9 @@ final class FieldSample {
                 || path.matches("(?i)(.*\\.)?(key|err|error|exception)")) {
             return false;
         }
-        boolean mayBeData = path.equals("value")
-                || (path.matches("output|result")
-                        && map.size() > 1
-                        && map.values().stream().allMatch(part -> part == null || part instanceof Number));
+        boolean areNumbers =
+                map.size() > 1 && map.values().stream().allMatch(part -> part == null || part instanceof Number);
+        boolean mayBeData = path.equals("value") || (path.matches("output|result") && areNumbers);
         return !mayBeData || map.keySet().stream().anyMatch(name -> Header.columnOf(FieldRule.text(name)) != null);
     }
 }

@@ -1,30 +1,26 @@
 package dev.minos.history.internal.guess;
 
 import dev.minos.history.History;
-import dev.minos.history.Outcome;
+import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.column.Origin;
 import dev.minos.history.internal.column.Origin.Field;
 import dev.minos.history.internal.column.Origin.Layout;
-import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.history.internal.format.HistoryFile.Naming;
 import dev.minos.history.internal.format.HistoryFile.Report;
 import dev.minos.history.internal.format.JepsenEvents;
-import dev.minos.history.internal.rows.Column;
-import dev.minos.history.internal.rows.Header;
 import dev.minos.history.internal.rows.Rows;
 import dev.minos.history.internal.table.Table;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,11 +52,14 @@ final class OtherReadings implements Origin.File {
         List<String> unexplained = takesFields
                 ? report.unexplained()
                 : readings.namedProcesses().stream().map(Layout::evidence).toList();
-        List<String> rules = report.source().fields();
+        HistoryFile source = report.source();
+        boolean isIndependent = source.options().forFile(source.file()).keys() == ReadOptions.Keys.INDEPENDENT;
+        List<String> rules = source.fields();
         return report.history()
                 .with(new Origin(
                         readings.isOfRows,
                         report.hasProcesses(),
+                        isIndependent ? "value" : "key",
                         report.sources(),
                         rules,
                         unexplained,
@@ -90,50 +89,29 @@ final class OtherReadings implements Origin.File {
                 layouts.add(new Layout(false, evidence, "do they give the order?", List.of("order=" + field.name())));
             }
         }
-        List<String> guess = report.hasIgnoredFields() ? guessedLayout() : List.of();
-        if (!guess.isEmpty() && !guess.equals(NAMED)) {
+        List<String> guess = unused().isEmpty() ? List.of() : guessedLayout();
+        if (!guess.isEmpty()) {
             String names = guess.stream()
                     .map(rule -> '"' + FieldRule.parse(rule).field() + '"')
                     .distinct()
                     .collect(Collectors.joining(", "));
-            boolean holdsOutcomes = guess.stream().anyMatch(rule -> rule.startsWith("outcome="));
-            String question = "is a part of each operation in " + names + "?";
-            layouts.add(new Layout(holdsOutcomes, "the check does not use " + names, question, guess));
-        }
-        for (Field field : unused()) {
-            List<String> rule = List.of("output=" + field.name());
-            if (!guess.containsAll(rule) && holdsOtherResult(field)) {
-                String name = '"' + field.name() + '"';
-                layouts.add(new Layout(false, "the check does not use " + name, "is " + name + " the result?", rule));
-            }
+            layouts.add(new Layout(
+                    false, "the check does not use " + names, "is a part of each operation in " + names + "?", guess));
         }
         return layouts;
     }
 
-    /** Whether the field has a documented name of outputs, and some query has a written value in it that is not its result. */
-    private boolean holdsOtherResult(Field field) {
-        if (!Header.plain(field.name()).matches("output|result")) {
-            return false;
-        }
-        Set<String> written = new HashSet<>();
-        Set<String> others = new HashSet<>();
-        for (int op = 0; op < history.size(); op++) {
-            if (!Functions.QUERIES.contains(history.f(op))) {
-                written.add(FieldRule.text(history.values().get(history.argument(op))));
-            } else if (history.outcome(op) == Outcome.OK) {
-                String content = field.at(history.endedRecord(op));
-                if (!content.isEmpty()
-                        && !content.equals(FieldRule.text(history.values().get(history.result(op))))) {
-                    others.add(content);
-                }
-            }
-        }
-        return others.stream().anyMatch(written::contains);
-    }
-
+    /** Returns the proposal if it gives an unused field a meaning. Events that state their outcomes keep their keys. */
     private List<String> guessedLayout() {
         try {
-            return guesses().layout();
+            String parts = isOfRows ? "key|value|output|outcome|expected" : "value|output|expected";
+            Map<String, String> meanings = guesses().meanings();
+            if (unused().stream()
+                    .noneMatch(field -> meanings.getOrDefault(field.name(), "").matches(parts))) {
+                return List.of();
+            }
+            List<String> rules = Proposal.of(report.source(), naming).rules();
+            return rules.stream().anyMatch(rule -> rule.startsWith(FieldRule.GAP)) ? List.of() : rules;
         } catch (IOException unreadable) {
             return List.of();
         }
@@ -171,7 +149,7 @@ final class OtherReadings implements Origin.File {
             if (isOfRows) {
                 Rows rows = new Rows(all);
                 rows.headers().forEach(header -> names.addAll(header.ignored()));
-                names.removeIf(name -> holdsDurations(rows, name));
+
             } else {
                 all.names().stream().filter(name -> !JepsenEvents.isField(name)).forEach(names::add);
             }
@@ -185,23 +163,6 @@ final class OtherReadings implements Origin.File {
         } catch (IOException unreadable) {
             return List.of(); // The table was dropped for lack of memory, and its file is gone.
         }
-    }
-
-    /** Whether a column repeats the time from the start of each row to its end, in this unit or another. */
-    private static boolean holdsDurations(Rows rows, String name) {
-        return DoubleStream.of(1, 1e-3, 1e-6, 1e3)
-                .anyMatch(factor -> rows.stream()
-                        .filter(row -> row.text(Column.END) != null)
-                        .limit(FieldSample.FIRST)
-                        .allMatch(row -> {
-                            double stated = FieldRule.time(row.text(name));
-                            double exact = factor
-                                    * (FieldRule.time(String.valueOf(row.text(Column.END)))
-                                            - FieldRule.time(String.valueOf(row.text(Column.START))));
-                            return stated > 0
-                                    && (stated == Math.floor(exact)
-                                            || Math.abs(stated - exact) <= Math.min(0.5, exact / 10));
-                        }));
     }
 
     private static IntFunction<String> contents(Table table, String name) {
@@ -220,6 +181,11 @@ final class OtherReadings implements Origin.File {
 
     @Override
     public String nameOf(String meaning) {
+        for (String rule : report.source().fields()) {
+            if (rule.startsWith(meaning + "=") && !meaning.equals("error")) {
+                return FieldRule.parse(rule).field();
+            }
+        }
         try {
             return meaning.equals("error")
                     ? meaning
@@ -232,7 +198,7 @@ final class OtherReadings implements Origin.File {
     }
 
     private synchronized FieldGuesses guesses() throws IOException {
-        guesses = guesses == null ? new FieldGuesses(FieldSample.of(table(), FieldSample.FIRST)) : guesses;
+        guesses = guesses == null ? Proposal.layoutOf(report.source()) : guesses;
         return guesses;
     }
 

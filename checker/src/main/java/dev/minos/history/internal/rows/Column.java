@@ -14,6 +14,8 @@ public enum Column {
     EXPECTED("expected expectedvalue old oldvalue"),
     START("start started begin call invoke invoked invocation"),
     END("end ended finish finished return complete completed completion stop"),
+    /** Only in place of the start or the end. */
+    DURATION("duration dur latency elapsed took"),
     OUTCOME("outcome status success ok type result"),
     RESULT("output result"),
     ERROR("error err errormessage errormsg errmsg exception errorcode errcode errno"),

@@ -131,7 +131,7 @@ public final class CsvTable {
             throw new BadInput(scanner.line, "two columns are named \"" + header.repeated() + "\"");
         }
         for (Column column : List.of(Column.F, Column.START, Column.END)) {
-            if (!header.has(column) && !hasRules) {
+            if (!header.gives(column) && !hasRules) {
                 throw new BadInput(
                         scanner.line, RowFiles.missing(column, BadInput.brief(String.join(", ", header.ignored()))));
             }

@@ -20,8 +20,11 @@ public final class Header {
      * {@code t_start}. The suffix {@code _ts} is no unit.
      */
     private static final Pattern TIME = Pattern.compile("(?:t|ts|time)?("
-            + String.join("|", Column.START.names()) + "|" + String.join("|", Column.END.names())
+            + String.join("|", Column.START.names()) + "|" + String.join("|", Column.END.names()) + "|"
+            + String.join("|", Column.DURATION.names())
             + ")(?:timestamp|time|ts|at)?(?:utc)?" + UNIT + "?");
+
+    private static final Pattern UNIT_SUFFIX = Pattern.compile("(?:[\\W_]|(?<=[a-z])(?=[A-Z]))((?i)" + UNIT + ")\\W?$");
 
     private static final List<Column> USUAL =
             List.of(Column.PROCESS, Column.F, Column.KEY, Column.VALUE, Column.START, Column.END);
@@ -43,7 +46,7 @@ public final class Header {
         List<String> stems = new ArrayList<>(plain.stream().map(Header::stem).toList());
         Arrays.fill(positions, -1);
         for (Column column : Column.values()) {
-            for (String name : column.names()) {
+            for (String name : isSuperfluous(column) ? List.<String>of() : column.names()) {
                 int at = stems.indexOf(name);
                 if (at >= 0) {
                     positions[column.ordinal()] = has(column) ? position(column) : at;
@@ -61,6 +64,24 @@ public final class Header {
                 ignored.add(names.get(i));
             }
         }
+    }
+
+    private boolean isSuperfluous(Column column) {
+        return column == Column.DURATION && has(Column.START) && has(Column.END);
+    }
+
+    /** Returns the unit at the end of a name, such as {@code _ms}; the result is empty if there is none. */
+    public static String unitSuffix(String name) {
+        Matcher unit = UNIT_SUFFIX.matcher(name);
+        return unit.find() ? "_" + plain(unit.group(1)) : "";
+    }
+
+    /** Returns whether the header has a column, or a duration from which that time follows. */
+    boolean gives(Column column) {
+        return switch (column) {
+            case START, END -> has(column) || (has(Column.DURATION) && (has(Column.START) || has(Column.END)));
+            default -> has(column);
+        };
     }
 
     /** Returns the column of this name, or null if there is none. */
@@ -121,7 +142,7 @@ public final class Header {
 
     /** Returns whether the header has the columns that every table needs. */
     boolean isComplete() {
-        return has(Column.F) && has(Column.START) && has(Column.END);
+        return has(Column.F) && gives(Column.START) && gives(Column.END);
     }
 
     /**

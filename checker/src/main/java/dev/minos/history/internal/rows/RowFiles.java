@@ -89,7 +89,7 @@ public final class RowFiles {
                 case VALUE -> own.stream().anyMatch(row -> row.word(Column.F).matches("write|put|set"));
                 default -> !own.isEmpty();
             };
-            if (isNeeded && own.stream().noneMatch(row -> row.header().has(column))) {
+            if (isNeeded && own.stream().noneMatch(row -> row.header().gives(column))) {
                 throw new BadInput(own.get(0).line(), missing(column, ignored));
             }
         }
@@ -97,7 +97,7 @@ public final class RowFiles {
 
     static String missing(Column column, String unknown) {
         return "there is no column \"" + column.label() + '"'
-                + (column == Column.END ? " (a time, not a duration)" : "")
+                + (column == Column.END ? " or \"duration\"" : "")
                 + "; expected process, f, key, value, start, end and outcome"
                 + (unknown.isEmpty()
                         ? ""

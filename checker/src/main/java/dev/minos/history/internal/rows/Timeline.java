@@ -25,19 +25,36 @@ public final class Timeline {
     private final Rows rows;
     private final ExactTimes times;
     private final long unitNanos;
+
+    /** The column that every row must fill: the start, or the end if a duration stands for the start. */
+    private final Column required;
+
     private final int[] order;
     private final int firstEvent;
 
-    /** Refuses a time that is malformed, ambiguous or before its start with a {@link BadInput}. */
-    public Timeline(RowFiles files, @Nullable TimeUnit stated) {
+    /**
+     * Refuses a time that is malformed, ambiguous or before its start with a {@link BadInput}.
+     *
+     * @param namesDuration whether a rule names the durations, which then have the unit of the times unless they name their own
+     */
+    public Timeline(RowFiles files, @Nullable TimeUnit stated, boolean namesDuration) {
         rows = files.rows();
-        IsoTime first = rows.isEmpty() ? null : IsoTime.parse(Objects.requireNonNull(text(0)));
-        times = first == null ? numbers(Notation.of(files.likelyDecimalMark())) : instants(first.kind());
+        boolean hasDurations = Durations.replaceATime(rows);
+        required = hasDurations && !rows.has(Column.START) ? Column.END : Column.START;
+        IsoTime first =
+                rows.isEmpty() ? null : IsoTime.parse(Objects.requireNonNull(text(required == Column.END ? 1 : 0)));
+        Notation notation = Notation.of(files.likelyDecimalMark());
+        ExactTimes written = first == null ? numbers(notation) : instants(first.kind());
         int named = first == null ? files.unitExponent(0) : 9;
         unitNanos = named >= 0 ? (long) Math.pow(10, named) : stated == null ? -1 : stated.toNanos(1);
         if (first == null && stated != null && stated.toNanos(1) != unitNanos && !rows.isEmpty()) {
             throw bad(0, "the file names another unit than --time-unit");
         }
+        if (hasDurations) {
+            Durations durations = new Durations(rows, written);
+            written = durations.complete(durations.shift(unitNanos, namesDuration && first == null), notation);
+        }
+        times = written;
         order = times.sorted();
         firstEvent = order.length == 0 ? 0 : order[0];
         if (first != null && first.kind() == IsoTime.Kind.TIME_OF_DAY) {
@@ -48,7 +65,7 @@ public final class Timeline {
                 throw bad(
                         end,
                         "that is before the start, " + text(end - 1)
-                                + " (an end is a time, not a duration; leave it empty if there is no end)");
+                                + " (name a duration with --field duration=NAME; leave the end empty if there is none)");
             }
         }
     }
@@ -93,14 +110,17 @@ public final class Timeline {
         String text = content instanceof BigDecimal exact
                 ? exact.unscaledValue() + "e" + -exact.scale()
                 : Objects.toString(content, "").strip();
-        if (text.isEmpty() && !isEnd(event)) {
-            throw bad(event, "every operation needs a start time");
+        if (column(event) != required) {
+            return isNoTime(text) ? null : text;
+        } else if (text.isEmpty()) {
+            throw bad(event, "every operation needs " + (isEnd(event) ? "an end time" : "a start time"));
         }
-        boolean isNone = text.isEmpty()
-                || (isEnd(event)
-                        && !Character.isDigit(text.charAt(0))
-                        && NO_TIME.matcher(text).matches());
-        return isNone ? null : text;
+        return text;
+    }
+
+    static boolean isNoTime(String text) {
+        return text.isEmpty()
+                || (!Character.isDigit(text.charAt(0)) && NO_TIME.matcher(text).matches());
     }
 
     private ExactTimes instants(IsoTime.Kind kind) {

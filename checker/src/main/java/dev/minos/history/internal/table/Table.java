@@ -5,6 +5,7 @@ import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.Limits;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -187,6 +188,24 @@ public final class Table {
             }
         }
         return flat;
+    }
+
+    /** Returns a field that holds the list of the contents of these fields, in each record that has any of them. */
+    public Field combined(List<Field> parts) {
+        Field combined = new Field(cells);
+        Map<List<Integer>, Integer> codes = new HashMap<>();
+        for (int record = 0; record < size; record++) {
+            int at = record;
+            List<Integer> ofParts = parts.stream().map(part -> part.code(at)).toList();
+            if (!ofParts.stream().allMatch(Cells::isNull)) {
+                combined.set(
+                        at,
+                        codes.computeIfAbsent(
+                                ofParts,
+                                first -> cells.of(first.stream().map(cells::get).toList(), combined)));
+            }
+        }
+        return combined;
     }
 
     /** Passes on a content, or the entries of a map or list that {@code opens} accepts. A map without a name is opened too. */

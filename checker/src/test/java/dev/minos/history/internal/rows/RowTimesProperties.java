@@ -58,7 +58,7 @@ final class RowTimesProperties {
 
     private static List<?> describe(RowFiles table, @Nullable TimeUnit unit) {
         try {
-            Timeline timeline = new Timeline(table, unit);
+            Timeline timeline = new Timeline(table, unit, false);
             int rows = table.rows().size();
             return List.of(
                     Arrays.stream(timeline.order(new ProcessNumbers(table.rows()))

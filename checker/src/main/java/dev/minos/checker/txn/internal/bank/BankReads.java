@@ -142,6 +142,21 @@ public final class BankReads {
         return null;
     }
 
+    /** Refuses a function other than read that returns balances, because the check would leave them out. */
+    public static void refuseOtherReads(History history) {
+        for (int row = 0; row < history.size(); row++) {
+            String f = history.f(row);
+            if (f.equals(Operation.READ) || f.equals("transfer") || history.result(row) == history.argument(row)) {
+                continue;
+            }
+            Object result = history.values().get(history.result(row));
+            if (result instanceof Map || result instanceof List) {
+                throw new IllegalArgumentException("the model bank has no operation \"" + f + "\" (index "
+                        + history.index(row) + "); it has read and transfer");
+            }
+        }
+    }
+
     /** Names the first transfer that may have taken effect, unless a read had completed before it began. */
     public static @Nullable String earlyTransfer(History history) {
         int firstRead = History.NEVER;

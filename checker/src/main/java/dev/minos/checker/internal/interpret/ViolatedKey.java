@@ -1,15 +1,17 @@
 package dev.minos.checker.internal.interpret;
 
 import dev.minos.checker.CheckOptions;
+import dev.minos.checker.CheckResult;
 import dev.minos.checker.Counterexample;
-import dev.minos.checker.Engine;
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.Linearizability;
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;
+import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
 import dev.minos.checker.internal.dispatch.RegisterCheck;
+import dev.minos.checker.internal.doubt.Trials;
 import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -27,22 +29,18 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a violated history again under other assumptions. All trials share one deadline, and a trial that is not decided
- * confirms nothing. One thread.
+ * The violated key that a result shows, with the trials that hints make of it and of its history. A trial that is not decided
+ * confirms nothing. Instances are for one thread.
  */
-final class Trials {
-    private static final Duration LEAST = Duration.ofSeconds(5);
+final class ViolatedKey {
+    /** A check that stops at the first violation is meant to be quick, and so are its hints. */
     private static final Duration LEAST_IF_NOT_EXHAUSTIVE = Duration.ofSeconds(2);
-
-    /** How many times the time of the check itself its hints may take. */
-    private static final int FACTOR = 3;
 
     private final History history;
     private final Format format;
     private final Partition partition;
-    private final CheckOptions options;
+    private final Trials trials;
     private final List<KeyResult> keys;
-    private final long deadline;
 
     /** The part of the key whose counterexample is shown. */
     final int shownPart;
@@ -50,15 +48,14 @@ final class Trials {
     /** The operations of the key that is shown. */
     final History shown;
 
-    Trials(History history, Format format, CheckOptions options, Verdict.Violated verdict) {
+    ViolatedKey(History history, Format format, CheckOptions options, Verdict.Violated verdict) {
         this.history = history;
         this.format = format;
         this.partition = history.byKey();
-        this.options = options.withEngine(Engine.AUTO).ignoringDoubts();
+
         this.keys = verdict.keys();
-        Duration least = options.gracePeriod() == null ? LEAST : LEAST_IF_NOT_EXHAUSTIVE;
-        this.deadline = System.nanoTime()
-                + allowance(options.timeout(), least, verdict.nanos()).toNanos();
+        Duration least = options.gracePeriod() == null ? Trials.LEAST : LEAST_IF_NOT_EXHAUSTIVE;
+        this.trials = new Trials(options.ignoringDoubts(), Trials.allowance(least, Duration.ofNanos(verdict.nanos())));
         Counterexample example = verdict.counterexample();
         this.shownPart = IntStream.range(0, keys.size())
                 .filter(part -> Objects.equals(keys.get(part).counterexample(), example))
@@ -67,22 +64,8 @@ final class Trials {
         this.shown = history.select(op -> history.key(op) == partition.key(shownPart));
     }
 
-    /** The time for the hints of a check that took so long. */
-    static Duration allowance(Duration timeout, long checkNanos) {
-        return allowance(timeout, LEAST, checkNanos);
-    }
-
-    private static Duration allowance(Duration timeout, Duration least, long checkNanos) {
-        Duration wanted = Duration.ofNanos(Math.max(least.toNanos(), FACTOR * checkNanos));
-        return wanted.compareTo(timeout) < 0 ? wanted : timeout;
-    }
-
     boolean isHomeMade() {
         return HistoryFile.isHomeMade(format);
-    }
-
-    boolean isOver() {
-        return deadline - System.nanoTime() <= 0;
     }
 
     /** Whether there are successful reads, and all of them returned nil. */
@@ -101,7 +84,7 @@ final class Trials {
     }
 
     Model<?> model() {
-        return options.model();
+        return trials.limits().model();
     }
 
     @Nullable
@@ -122,30 +105,19 @@ final class Trials {
     }
 
     List<KeyResult> check(History some, Model<?> model, @Nullable Duration grace) {
-        long left = deadline - System.nanoTime();
-        try {
-            return left <= 0
-                    ? List.of()
-                    : Linearizability.check(
-                                    some,
-                                    options.withModel(model)
-                                            .withGracePeriod(grace)
-                                            .withTimeout(Duration.ofNanos(left)))
-                            .keys();
-        } catch (IllegalArgumentException unfit) {
-            return List.of();
-        }
+        Verdict verdict = trials.run(limits ->
+                        Linearizability.result(some, limits.withModel(model).withGracePeriod(grace), done -> {}))
+                .verdict();
+        return verdict == null ? List.of() : verdict.keys();
     }
 
     /** True if the history, which has one key, has no violation under this model. */
     boolean passes(History oneKey, Model<?> model) {
-        long left = deadline - System.nanoTime();
-        if (Models.register(model) && left > 0) {
-            try {
-                return RegisterCheck.passes(oneKey, options.withModel(model).withTimeout(Duration.ofNanos(left)));
-            } catch (IllegalArgumentException unfit) {
-                return false;
-            }
+        if (Models.register(model)) {
+            CheckResult trial = trials.run(limits -> RegisterCheck.passes(oneKey, limits.withModel(model))
+                    ? CheckResult.of(oneKey.size(), List.of())
+                    : CheckResult.unknown("no order was found"));
+            return trial.validity() == Validity.VALID;
         }
         return check(oneKey, model).stream().anyMatch(key -> key.decision() == Decision.LINEARIZABLE);
     }

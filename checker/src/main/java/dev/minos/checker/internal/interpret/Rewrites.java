@@ -1,4 +1,4 @@
-package dev.minos.checker.internal.doubt;
+package dev.minos.checker.internal.interpret;
 
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
@@ -19,22 +19,22 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Histories as they would be had they been recorded differently. Operations keep their numbers and their order. */
-public final class Rewrites {
+final class Rewrites {
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,30})(\\.\\d{1,30})?([eE][-+]?\\d{1,2})?");
 
     private Rewrites() {}
 
     /** Returns a history in which the chosen operations have an unknown outcome. */
-    public static History withIndeterminate(List<Operation> operations, Predicate<Operation> which) {
+    static History withIndeterminate(List<Operation> operations, Predicate<Operation> which) {
         return rewrite(operations, which, value -> value);
     }
 
-    public static History withOneNumberType(List<Operation> operations) {
+    static History withOneNumberType(List<Operation> operations) {
         return rewrite(operations, op -> false, Rewrites::oneNumberType);
     }
 
     /** Returns one value for 7, 7.0 and "7", also inside collections. */
-    public static @Nullable Object oneNumberType(@Nullable Object value) {
+    static @Nullable Object oneNumberType(@Nullable Object value) {
         if (value instanceof Collection<?> elements) {
             Collection<@Nullable Object> same = value instanceof Set ? new HashSet<>() : new ArrayList<>();
             elements.forEach(element -> same.add(oneNumberType(element)));
