@@ -18,7 +18,7 @@ class DoubtRulesProperties {
     /** An operation is {@code process f argument type result}, and then further fields of its completion. */
     private enum Rule {
         IDENTITIES("kv", "object-identities invalid", "0 write #object[1] ok nil;0 read nil ok #object[2]"),
-        
+
         OTHER_RESULT("kv", "fields invalid", "0 write 1 ok 1;0 read nil ok nil :got 1"),
         OTHER_KEY("kv", "fields invalid", "0 write 1 ok 1 :t :b;0 read nil ok 1 :t :b;0 read nil ok nil :t :c"),
         OTHER_OUTCOME("kv", "fields invalid", "0 write 1 ok 1;0 write 2 ok 2 :why :busy;0 read nil ok 1"),

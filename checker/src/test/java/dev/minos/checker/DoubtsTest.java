@@ -248,7 +248,8 @@ final class DoubtsTest {
 
     @Test
     void anUnknownWordThatIsReadMayBeStatedToBeAValue(@TempDir Path directory) throws IOException {
-        Path file = Files.writeString(directory.resolve("history"), "f,value,start,end\nput,apple,1,2\nget,appl,3,4\nget,apple,5,6\n");
+        Path file = Files.writeString(
+                directory.resolve("history"), "f,value,start,end\nput,apple,1,2\nget,appl,3,4\nget,apple,5,6\n");
         assertEquals(Validity.UNKNOWN, check(file).validity());
         assertEquals(Validity.INVALID, check(file, "ok=value:appl").validity());
     }

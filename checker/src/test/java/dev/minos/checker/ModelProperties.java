@@ -47,6 +47,12 @@ public final class ModelProperties {
                 read
                         ? new Call("read", null, random.nextBoolean() ? List.of(x) : List.of(0L, x))
                         : new Call("add", x, null);
+            case "mutable-set" ->
+                switch (random.nextInt(4)) {
+                    case 0 -> new Call("read", null, read ? List.of(x) : List.of());
+                    case 1 -> new Call("contains", x, read);
+                    default -> new Call(read ? "add" : "remove", x, random.nextBoolean() ? null : random.nextBoolean());
+                };
             case "queue" -> read ? new Call("dequeue", null, x == 0 ? null : x) : new Call("enqueue", 1 + x % 2, null);
             case "kv-append" ->
                 read

@@ -101,7 +101,7 @@ class TimeoutTest {
                     to.invoke(0, "write", null, "v" + i).ok(0);
                 case "mutex" ->
                     to.invoke(0, i % 2 == 1 ? "acquire" : "release", null).ok(0);
-                case "set", "set-full", "set-final" ->
+                case "set", "mutable-set", "set-full", "set-final" ->
                     to.invoke((int) i, "add", null, i).invoke(0, "read", null).ok(0, List.of());
                 case "counter", "counter-bounds", "counter-final" ->
                     to.invoke((int) i, "add", null, i).invoke(0, "read", null).ok(0, 0L);

@@ -89,15 +89,16 @@ final class UpdateResultsTest {
             kv             | write   | 5           | null true "OK"   | false
             kv             | write   | 5           | 5 5              | false
             kv             | write   | 5           | null 5           | false
-            kv             | write   | 5           | null 5 null      | true
+            kv             | write   | 5           | null 5 null      | false
             kv             | write   | 5           | 1 2 3 4 6 7 8 9 10 | false
-            kv             | write   | 5           | 1 2 3 4 6 7 9 8 10 | true
-            kv             | write   | "a"         | "a" ""           | true
+            kv             | write   | 5           | 1 2 3 4 6 7 9 8 10 | false
+            kv             | write   | "a"         | "a" ""           | false
             set            | add     | 5           | 5 5              | false
-            set            | add     | 5           | null 5           | true
+            set            | add     | 5           | null 5           | false
             kv             | delete  | null        | false            | false
             kv             | delete  | null        | true             | false
-            kv             | cas     | [null,0]    | 0                | true
+            kv             | delete  | null        | true false       | true
+            kv             | cas     | [null,0]    | 0                | false
             kv             | cas     | [null,2]    | true false       | false
             kv-append      | write   | "a"         | "b"              | false
             set            | add     | 5           | 1                | false

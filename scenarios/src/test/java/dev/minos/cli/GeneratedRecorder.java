@@ -163,7 +163,7 @@ final class GeneratedRecorder {
         String meanings = switch (response) {
             case DONE -> "ok";
             case ABSENT -> call.f().equals("cas") ? "absent mismatch" : "absent";
-            case MISMATCH -> "mismatch";
+            case MISMATCH -> "mismatch fail";
             case REFUSED -> "fail info";
             case NONE -> "info";
         };

@@ -21,6 +21,7 @@ record Workload(String name, String model, Function<Shape, SimulatedObject> obje
             new Workload("add-and-get", shape -> new ReturningCounter(true, 1)),
             new Workload("get-and-add", shape -> new ReturningCounter(false, 5)),
             new Workload("set", GrowingSet::new),
+            new Workload("mutable-set", shape -> new MutableSet()),
             new Workload("queue", shape -> new Queue(Long.MAX_VALUE)),
             new Workload("queue-repeated", "queue", shape -> new Queue(1_000)),
             new Workload("total-queue", shape -> new Queue(Long.MAX_VALUE)),

@@ -6,6 +6,7 @@ import dev.minos.checker.Doubt;
 import dev.minos.checker.internal.explain.OperationPicture;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.checker.measure.ModeConsistency;
+import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.explain.ViolationText;
@@ -35,7 +36,9 @@ public record CheckText(PrintWriter out) {
             printCut("  " + reading.line(judged.model()));
         }
         for (String note : judged.notes()) {
-            printPlain("  note: " + note);
+            if (!note.startsWith(HistoryFile.IGNORED_COLUMNS)) { // The line of the reading has them.
+                printPlain("  note: " + note);
+            }
         }
         int width = judged.modes().stream()
                 .mapToInt(m -> name(m.mode()).length())

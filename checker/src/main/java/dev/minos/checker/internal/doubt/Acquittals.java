@@ -35,7 +35,8 @@ final class Acquittals {
 
     /** A word that says what it means needs no further evidence, so only the others must leave something to test. */
     private boolean isVacuous(List<WordReading> words) {
-        List<WordReading> unknown = words.stream().filter(word -> word.usualMeaning() == null).toList();
+        List<WordReading> unknown =
+                words.stream().filter(word -> word.usualMeaning() == null).toList();
         return !unknown.isEmpty() && Vacuity.isVacuous(question, WordReading.applyAll(unknown, question.history));
     }
 

@@ -91,7 +91,10 @@ final class UnusedResults {
     /** Returns whether a cas returned a written value other than the one that it expected. */
     static boolean foundAnotherValue(Question question, int op) {
         History history = question.history;
-        return history.expected(op) != History.NONE && history.result(op) != history.expected(op) && isUnused(history, op) && isPreviousValue(question, op);
+        return history.expected(op) != History.NONE
+                && history.result(op) != history.expected(op)
+                && isUnused(history, op)
+                && isPreviousValue(question, op);
     }
 
     private static boolean isPreviousValue(Question question, int op) {

@@ -1,6 +1,5 @@
 package dev.minos.checker.internal.doubt;
 
-import org.jspecify.annotations.Nullable;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The supposition that the word which some operations have in a field has a certain meaning. */
 public record WordReading(History history, FieldWords field, BitSet ops, Meaning meaning) {
@@ -28,11 +28,11 @@ public record WordReading(History history, FieldWords field, BitSet ops, Meaning
     }
 
     @Nullable
-Meaning usualMeaning() {
-return field.usualMeaning(ops.nextSetBit(0));
-}
+    Meaning usualMeaning() {
+        return field.usualMeaning(ops.nextSetBit(0));
+    }
 
-WordReading as(Meaning other) {
+    WordReading as(Meaning other) {
         return new WordReading(history, field, ops, other);
     }
 

@@ -55,4 +55,9 @@ public record ReturningRegister(RegisterModel register, Set<String> returning, b
     public boolean constrains(Operation failed) {
         return register.constrains(failed);
     }
+
+    @Override
+    public String describe(Content state) {
+        return register.describe(state);
+    }
 }

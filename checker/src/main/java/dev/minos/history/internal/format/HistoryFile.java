@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * @param kept the records of the file, which the readings {@link #with} other rules share
  */
 public record HistoryFile(Path file, ReadOptions options, List<String> fields, List<Path> joined, Kept kept) {
+    /** The beginning of the note that names the columns which were not recognized. */
+    public static final String IGNORED_COLUMNS = "ignored columns: ";
+
     /** Why a file is refused for a model of the user's own. */
     public static final String FALSE_RESULT =
             "\"result\" is false, which may be an output or a failure; say which with --field output=result or --field outcome=result";

@@ -99,6 +99,9 @@ final class RowHistory {
         RowHistory history = new RowHistory(files, reading, mapping);
         notes.forEach(history.to::note);
 
+        if (!ignored.isEmpty()) {
+            history.to.note(HistoryFile.IGNORED_COLUMNS + ignored);
+        }
         history.build();
         history.addNotes();
         return history.to;

@@ -121,7 +121,7 @@ final class FieldGuesses {
                 .anyMatch(word -> !word.equals("true") && UsualNames.meaning(field, word) == Meaning.OK);
         List<Integer> withData = where(this::returnsData);
         Set<String> ofData = contents(withData, field);
-if (contents(field("type")).contains("ok") || ofData.size() > 1 || ofData.contains("false")) {
+        if (contents(field("type")).contains("ok") || ofData.size() > 1 || ofData.contains("false")) {
             return false;
         } else if (field.matches(OUTCOMES)) {
             return !contents(field).isEmpty() && contents(field).size() <= 4 * MOST_WORDS;
@@ -137,6 +137,12 @@ if (contents(field("type")).contains("ok") || ofData.size() > 1 || ofData.contai
             return 0;
         } else if (requests.stream().anyMatch(r -> cell(r, field).isEmpty() || f(r).matches(WITHOUT_KEYS))) {
             return 0;
+        }
+        long changes = IntStream.range(1, requests.size())
+                .filter(i -> !cell(requests.get(i), field).equals(cell(requests.get(i - 1), field)))
+                .count();
+        if (4 * changes < requests.size()) {
+            return 0; // The field follows the time, as a term does.
         }
         long pairs = requests.stream()
                 .map(r -> List.of(cell(r, field), get(r, "process")))
@@ -155,11 +161,7 @@ if (contents(field("type")).contains("ok") || ofData.size() > 1 || ofData.contai
         List<Integer> reads = where(r -> returnsData(r) && writers.containsKey(result(r)));
         Predicate<Integer> agrees =
                 r -> Set.of(cell(invocations.getOrDefault(r, r), field)).equals(writers.get(result(r)));
-        // A field that changes seldom, such as the term, agrees because reads return recent writes.
-        long changes = IntStream.range(1, requests.size())
-                .filter(i -> !cell(requests.get(i), field).equals(cell(requests.get(i - 1), field)))
-                .count();
-        return reads.size() >= MOST_WORDS && reads.stream().allMatch(agrees) && 3 * changes > requests.size();
+        return reads.size() >= MOST_WORDS && reads.stream().allMatch(agrees);
     }
 
     /** Returns the meaning of each field that has one. */

@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 public final class Field {
-    static final int PAGE_BITS = 12;
+    /** A page is small enough that a table with the most names of fields, each in one record, takes 64 MiB. */
+    static final int PAGE_BITS = 10;
+
     static final int PAGE = 1 << PAGE_BITS;
     private static final int[] EMPTY = new int[PAGE];
 
@@ -59,7 +61,7 @@ public final class Field {
     private int[] own(int page) {
         if (page >= pages.length) {
             int known = pages.length;
-            pages = Arrays.copyOf(pages, 2 * page + 1);
+            pages = Arrays.copyOf(pages, Math.max(page + 1, 2 * known));
             isOwn = Arrays.copyOf(isOwn, pages.length);
             Arrays.fill(pages, known, pages.length, EMPTY);
         }

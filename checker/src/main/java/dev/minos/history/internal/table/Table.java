@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Table {
     private static final int BYTES_PER_BATCH = 1 << 20;
+    private static final int RECORDS_PER_BATCH = 1 << 12;
 
     private final Cells cells;
     private final Map<String, Field> fields = new LinkedHashMap<>();
@@ -100,13 +101,16 @@ public final class Table {
             throw new BadInput(line, Limits.TOO_MANY_FIELDS);
         }
         lines.set(size++, Math.toIntExact(linesBefore + line));
-        if (size % Field.PAGE == 0 || bytes() >= endOfBatch) {
+        if (size % RECORDS_PER_BATCH == 0 || bytes() >= endOfBatch) {
             afterBatch.run();
             endOfBatch = bytes() + BYTES_PER_BATCH;
         }
     }
 
     public void add(long line, Map<String, @Nullable Object> record) {
+        if (record.size() > Limits.FIELDS) {
+            throw new BadInput(line, Limits.TOO_MANY_FIELDS);
+        }
         record.forEach((name, content) -> field(name).put(size, content));
         add(line);
     }

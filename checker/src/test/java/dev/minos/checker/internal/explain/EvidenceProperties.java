@@ -86,6 +86,7 @@ final class EvidenceProperties {
             Map.entry("cas-register", new Language("kv", RegisterStatements.CLAUSES, RegisterStatements.ROLES)),
             Map.entry("kv-append", Language.searched("kv-append", AppendStatements.CLAUSES)),
             Map.entry("set", Language.searched("set", SetStatements.CLAUSES)),
+            Map.entry("mutable-set", Language.searched("mutable-set", List.of())),
             Map.entry("queue", Language.searched("queue", QueueStatements.CLAUSES)),
             Map.entry("mutex", Language.searched("mutex", CountStatements.MUTEX)),
             Map.entry("counter", Language.searched("counter", CountStatements.COUNTER)),

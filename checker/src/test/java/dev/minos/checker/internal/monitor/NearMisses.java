@@ -114,6 +114,7 @@ public final class NearMisses {
             case "mostly-cas" -> register(7 + dice / 2);
             case "multi-register" -> transaction();
             case "set" -> set(dice);
+            case "mutable-set" -> mutableSet(dice);
             case "queue" -> queue(dice);
             case "add-and-get", "get-and-add" -> increment(dice);
             case "mutex" ->
@@ -186,6 +187,18 @@ public final class NearMisses {
         String token = dice == 8 ? "" : token();
         text = dice < 12 ? token : text + token;
         return new Call(dice < 12 ? "write" : "append", token, null);
+    }
+
+    /** Some answers are wrong. */
+    private Call mutableSet(int dice) {
+        Object element = (long) random.nextInt(2);
+        boolean has = elements.remove(element);
+        if (dice < 8 ? has : dice < 14) {
+            elements.add(element);
+        }
+        return dice < 8
+                ? new Call("contains", element, has != (dice < 2))
+                : new Call(dice < 14 ? "add" : "remove", element, null);
     }
 
     private Call set(int dice) {
