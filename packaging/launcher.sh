@@ -147,34 +147,6 @@ make_archives() {
   esac
 }
 
-# suits_quick_compiler ARGUMENT...: whether the arguments name only regular files of at most 64 kB or at least 4 MB.
-suits_quick_compiler() {
-  local word paths=()
-  for word in "$@"; do
-    if [[ $word == - ]]; then return 1; fi
-    if [[ $word != /* ]]; then word=./$word; fi
-    if [[ -e $word ]]; then paths+=("$word"); fi
-  done
-  ((${#paths[@]} == 0)) || [[ -z $(exec find -H "${paths[@]}" ! -type d \( ! -type f -o -size +125 -size -7812 \) 2>/dev/null) ]]
-}
-
-# tune_check ARGUMENT...: a long search takes about 1.4 times as long without the optimizing compiler, but its counters cost a fifth
-# of a short check, or of reading a large file. So those do without it, unless the user expects a long search. It gets only the
-# engines, later than usual and with less profiling. It gives up at once on a method whose node limit is 0; the last pattern that
-# matches counts.
-tune_check() {
-  local limit=-XX:CompileCommand=MaxNodeLimit
-  options+=(-Xmn32m) # It saves a fifth of the memory.
-  if [[ ! " $*" =~ \ --(timeout|exhaustive|engine) ]] && suits_quick_compiler "$@"; then
-    options+=(-XX:TieredStopAtLevel=1)
-    return
-  fi
-  options+=(-XX:CompileCommand=quiet "$limit,*::*,0" "$limit,dev.minos.checker.*::*,80000"
-    "$limit,dev.minos.checker.txn.*::*,0" "$limit,dev.minos.checker.txn.internal.search.*::*,80000"
-    -XX:Tier4{InvocationThreshold=200000,MinInvocationThreshold=20000,CompileThreshold=600000,BackEdgeThreshold=1000000}
-    -XX:-C1Profile{VirtualCalls,InlinedCalls,Branches,Checkcasts})
-}
-
 # Adds the flags of a node, from the list that NodeJvm reads too.
 tune_node() {
   local words list=${home:?}/lib/jvm-flags uses=(always serving)
@@ -261,7 +233,7 @@ launch() {
   # With 200 times the usual thresholds for calls it still gets the checker's loops (see `bench testbed`).
   if [[ ${1:-} =~ ^(run|replay|shrink|search|maelstrom)$ || "${1:-} ${2:-}" == "bench testbed" ]]; then
     options+=(-XX:Tier4InvocationThreshold=1000000 -XX:Tier4MinInvocationThreshold=120000 -XX:Tier4CompileThreshold=3000000)
-    # The loops of libraries are left to the quick compiler, as in tune_check.
+    # The loops of libraries are left to the quick compiler: the other gives up at once on a method whose node limit is 0.
     options+=(-XX:CompileCommand=quiet '-XX:CompileCommand=MaxNodeLimit,*::*,0' '-XX:CompileCommand=MaxNodeLimit,dev.minos.*::*,80000')
   fi
   # On few cores even the counters that it needs cost too much, and the histories are short enough to check without it.
@@ -269,7 +241,9 @@ launch() {
     options+=(-XX:TieredStopAtLevel=1 -XX:C1MaxInlineSize=12 -XX:C1MaxInlineLevel=2)
   fi
   if [[ ${1:-} == bench ]]; then properties+=("-Dminos.installation=${home:?}"); fi
-  if [[ ${1:-} == check && " $* " != *" --bench"* ]]; then tune_check "${@:2}"; fi
+  # The optimizing compiler gains about a tenth in a long search, but its counters cost a third on a large file. The small young
+  # generation saves a fifth of the memory.
+  if [[ ${1:-} == check && " $* " != *" --bench"* ]]; then options+=(-Xmn32m -XX:TieredStopAtLevel=1); fi
   if [[ -f $archive ]]; then options+=("-XX:SharedArchiveFile=$archive"); fi
   local tuning=("${common[@]}" "${native[@]}" "${collector[@]}" "${options[@]}")
   try_start

@@ -55,6 +55,9 @@ public final class History {
     private final List<String> notes;
     private final Origin origin;
 
+    /** A check asks for the partition several times, so it is kept once it is known. */
+    private volatile @Nullable Partition byKey;
+
     private History(
             Columns columns,
             Values values,
@@ -532,7 +535,12 @@ public final class History {
 
     /** Returns the operations by key, in the order in which the keys appear first. */
     public Partition byKey() {
-        return new Partition(this, this::key);
+        Partition known = byKey;
+        if (known == null) {
+            known = new Partition(this, this::key);
+            byKey = known;
+        }
+        return known;
     }
 
     /** Returns all operations as one part, which has no key. */

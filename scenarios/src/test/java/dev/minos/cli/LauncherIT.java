@@ -3,7 +3,6 @@ package dev.minos.cli;
 import static dev.minos.cli.SimulatedMac.ARCHIVE;
 import static dev.minos.cli.SimulatedMac.TREE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -117,18 +116,12 @@ final class LauncherIT {
     }
 
     @Test
-    void onlyACheckThatMaySearchLongHasTheOptimizingCompiler() throws Exception {
-        assertSaid(0, "TieredStopAtLevel=1", mac.run(ARCHIVE, Map.of(), "check", "my history.edn"));
-        Said said = mac.run(ARCHIVE, Map.of(), "check", "--timeout", "10m", "my history.edn");
-
-        assertSaid(0, "Main]", said);
-        assertFalse(said.text().contains("TieredStopAtLevel"), said.text());
-
+    void everyCheckHasOnlyTheQuickCompiler() throws Exception {
         for (int bytes : new int[] {1_000, 100_000, 5_000_000}) {
-            Path history = Files.write(root.resolve("sized history.edn"), new byte[bytes]);
-            String text =
-                    mac.run(ARCHIVE, Map.of(), "check", history.toString()).text();
-            assertEquals(bytes != 100_000, text.contains("TieredStopAtLevel"), text);
+            String history = Files.write(root.resolve("sized history.edn"), new byte[bytes])
+                    .toString();
+            assertSaid(0, "TieredStopAtLevel=1", mac.run(ARCHIVE, Map.of(), "check", history));
+            assertSaid(0, "TieredStopAtLevel=1", mac.run(ARCHIVE, Map.of(), "check", "--timeout", "10m", history));
         }
     }
 

@@ -67,7 +67,7 @@ record OutcomeReadings(FieldWords field, List<WordReading> words) {
         BitSet words = question.facts.where(op -> UnusedResults.isWordInPlaceOfData(question, op));
         BitSet zeros = HistoryFacts.among(words, op -> UnusedResults.isZero(results.at(op)));
         words.andNot(zeros);
-        BitSet updates = UnusedResults.updates(question);
+        BitSet updates = question.updatesWithResults();
         words.or(unacknowledged(question, results, updates, Set.of("")));
         words.or(HistoryFacts.among(updates, op -> UnusedResults.foundAnotherValue(question, op)));
         List<WordReading> readings = new ArrayList<>(of(question, results, words).words);

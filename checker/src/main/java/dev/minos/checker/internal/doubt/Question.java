@@ -9,6 +9,7 @@ import dev.minos.checker.Validity;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.history.History;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ final class Question {
     final Trials trials;
     final HistoryFacts facts;
     private final Doubts.Check check;
+    private @Nullable BitSet updatesWithResults;
 
     /** Asks about a result that took so long. The trials of a pass get the whole timeout. */
     Question(
@@ -83,6 +85,12 @@ final class Question {
     boolean isOf(Class<?> object) {
         ConfiguredModel<?> model = model();
         return model != null && object.isInstance(model.base());
+    }
+
+    /** Returns {@link UnusedResults#findUpdates}, which the caller must not change. */
+    BitSet updatesWithResults() {
+        updatesWithResults = updatesWithResults == null ? UnusedResults.findUpdates(this) : updatesWithResults;
+        return updatesWithResults;
     }
 
     boolean hasOwnModel() {

@@ -71,7 +71,7 @@ final class UnheardResponses {
 
     static @Nullable Doubt ofResults(Question question) {
         UnheardResponses words = new UnheardResponses(question);
-        BitSet ops = HistoryFacts.among(UnusedResults.updates(question), words::isUnruledSuccess);
+        BitSet ops = HistoryFacts.among(question.updatesWithResults(), words::isUnruledSuccess);
         return words.tried(Doubt.Kind.UNUSED_RESULTS, words.denials(UnusedResults.words(question), ops));
     }
 

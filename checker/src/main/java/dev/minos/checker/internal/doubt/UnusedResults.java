@@ -34,13 +34,15 @@ final class UnusedResults {
     private static final Set<String> UPDATES =
             Set.of("write delete cas add broadcast inc dec enqueue acquire release".split(" ", -1));
 
+    private static final Set<String> USING_FLAGS = Set.of("add", "enqueue", "acquire", "release");
+
     /** A text without digits, which a numbered value is not. */
     private static final Pattern WORD = Pattern.compile("\\D{2,}");
 
     private UnusedResults() {}
 
     /** Returns the successful operations of each function that updates, and has a result which the model does not use. */
-    static BitSet updates(Question question) {
+    static BitSet findUpdates(Question question) {
         History history = question.history;
         if (question.model() == null || question.hasOwnModel() || question.isOf(ReturningCounter.class)) {
             return new BitSet();
@@ -50,10 +52,18 @@ final class UnusedResults {
                 .filter(f -> UPDATES.contains(history.functions().get(f)))
                 .forEach(candidates::set);
         BitSet functions = new BitSet();
+        // The array holds, by function, the latest result that is used. Acknowledgements are mostly all the same.
+        int[] used = new int[history.functions().size()];
         for (int op = 0, size = history.size(); op < size; op++) {
-            if (candidates.get(history.function(op)) && isUnused(history, op)) {
-                candidates.clear(history.function(op));
-                functions.set(history.function(op));
+            int f = history.function(op);
+            int result = history.result(op);
+            if (result == used[f] || result == Values.NULL || !candidates.get(f)) {
+                continue;
+            } else if (isUnused(history, op)) {
+                candidates.clear(f);
+                functions.set(f);
+            } else if (result != history.argument(op)) {
+                used[f] = result;
             }
         }
         return functions.isEmpty()
@@ -67,8 +77,8 @@ final class UnusedResults {
             return false;
         }
         Object result = history.values().get(history.result(op));
-        if (result instanceof Boolean) {
-            return !history.f(op).matches("add|enqueue|acquire|release");
+        if (result instanceof Boolean done) {
+            return done ? history.f(op).equals(Operation.DELETE) : !USING_FLAGS.contains(history.f(op));
         }
         return !Responses.isAcknowledgement(result) && !(result instanceof Map);
     }
@@ -140,7 +150,7 @@ final class UnusedResults {
     static @Nullable String valueInCompletion(Question question) {
         History history = question.history;
         BitSet writes = HistoryFacts.among(
-                updates(question), op -> history.f(op).equals(Operation.WRITE) && isUnused(history, op));
+                question.updatesWithResults(), op -> history.f(op).equals(Operation.WRITE) && isUnused(history, op));
         if (writes.isEmpty() || writes.stream().anyMatch(op -> history.argument(op) != Values.NULL)) {
             return null;
         }
@@ -152,7 +162,7 @@ final class UnusedResults {
     /** Returns a doubt if updates of a register return written values, which are wrong as the previous ones. */
     static @Nullable Doubt previousValues(Question question) {
         History history = question.history;
-        BitSet updates = isOfRegisters(question) ? updates(question) : new BitSet();
+        BitSet updates = isOfRegisters(question) ? question.updatesWithResults() : new BitSet();
         Set<String> returning = new HashSet<>();
         for (String f : Functions.ON_ONE_KEY) {
             BitSet ops = HistoryFacts.among(updates, op -> history.f(op).equals(f) && isUnused(history, op));

@@ -8,7 +8,6 @@ import dev.minos.history.internal.convention.Functions;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -121,6 +121,9 @@ public record Recognition(String model, String others) {
 
     /** A note if an operation that takes no argument has {@code [key nil]}, as in Jepsen's independent workloads. */
     static List<String> unreadKeys(History history) {
+        if (Collections.disjoint(history.functions(), WITHOUT_ARGUMENT)) {
+            return List.of();
+        }
         return IntStream.range(0, history.size())
                 .filter(op -> WITHOUT_ARGUMENT.contains(history.f(op)))
                 .limit(SAMPLE)
@@ -219,11 +222,14 @@ public record Recognition(String model, String others) {
     }
 
     static Set<String> functions(History history) {
-        Set<String> functions = new HashSet<>();
-        for (int op = 0; op < history.size(); op++) {
-            functions.add(history.f(op));
+        boolean[] occurs = new boolean[history.functions().size()];
+        for (int op = 0, size = history.size(); op < size; op++) {
+            occurs[history.function(op)] = true;
         }
-        return functions;
+        return IntStream.range(0, occurs.length)
+                .filter(f -> occurs[f])
+                .mapToObj(history.functions()::get)
+                .collect(Collectors.toSet());
     }
 
     /** The first values other than nil that reads returned. */
