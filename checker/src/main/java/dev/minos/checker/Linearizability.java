@@ -26,7 +26,7 @@ import java.util.function.IntConsumer;
  *
  * By locality (Herlihy and Wing 1990 §3) a history is linearizable if each key's part is, so keys are decided
  * independently, on all cores. A crash, a lack of memory or the deadline within one key makes that key unknown and
- * affects no other. A verdict that another plausible reading of the history would reverse is unknown too: see {@link Doubt}.
+ * affects no other. A verdict is unknown too if there is evidence for another reading that reverses it: see {@link Doubt}.
  */
 public final class Linearizability {
     /** The engines that decide any model. */

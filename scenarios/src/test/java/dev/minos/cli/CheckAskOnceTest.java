@@ -58,6 +58,7 @@ class CheckAskOnceTest {
         verb,k,body,reply,t0,t1,rc;setData,x,a,,11,12,OK;setData,y,b,,13,14,OK;getData,x,,a,15,16,OK;getData,y,,b,17,18,OK;setData,y,c,,19,20,LOST | 0 | write=verb:setData
         op,account,value,start,end;put,x,1,1,2;put,y,2,3,4;get,x,2,5,6;get,y,2,7,8          | 1 | key=account
         op,counter,delta,value,start,end;incr,a,5,,1,2;incr,b,2,,3,4;get,a,,5,5,6;get,b,,2,7,8 | 0 | add=op:incr
+        op,value,start,end,code;put,a,1,2,200;remove,,3,4,404;get,a,5,6,200                 | 1 | delete=op:remove
         op,value,start,latency;put,a,10,2;get,a,30,4;get,,50,4                              | 1 | duration=latency
         {'op':'add','value':1,'start':1,'end':2};{'op':'contains','value':1,'found':false,'start':3,'end':4} | 1 | output=found
         {:process 0 :type :invoke :f :write :value [1 2]};{:process 0 :type :ok :f :write :value [1 2]};{:process 0 :type :invoke :f :read :value [1 nil]};{:process 0 :type :ok :f :read :value [1 2]} | 0 | --independent
@@ -96,6 +97,8 @@ class CheckAskOnceTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         op,tenant,key,value,start,end;put,n,k,1,1,2;put,s,k,2,3,4;get,n,k,2,5,6             | --field key=tenant+key | 1
         op,tenant,key,value,start,end;put,n,k,1,1,2;put,s,k,2,3,4;get,n,k,1,5,6             | --field key=tenant+key | 0
+        op,t,k,value,start,end;put,n,k,1,1,2;put,s,k,2,3,4;get,n,k,1,5,6                    | --field key=k,key=t+k | 0
+        op,old,value,start,end;put,,1,1,2;compareAndSet,1,2,3,4;get,,1,5,6                  | | 1
         op,a,b,value,start,end;put,x,yz,1,1,2;put,xy,z,2,3,4;get,x,yz,1,5,6                 | --field key=a+b | 0
         op,a+b,value,start,end;put,x,1,1,2;put,y,2,3,4;get,x,1,5,6                          | --field key=a+b | 0
         op,a,value,start,end;put,x,1,1,2;get,x,1,5,6                                        | --field key=a+b | 65
@@ -123,6 +126,7 @@ class CheckAskOnceTest {
         op,value,start,end;push,1,1,2;push,2,3,4;pop,1,5,6                                  | | 0
         op,value,start,end;push,1,1,2;push,2,3,4;pop,2,5,6                                  | | 2
         op,value,start,end;push,1,1,2;pop,1,3,4;pop,1,5,6                                   | | 1
+        op,value,start,end;put,a,1,2;ping,,3,4;get,,5,6                                     | --field ignore=op:ping | 1
         op,value,start,end;incr,,1,2;incr,,3,4;get,1,5,6                                    | | 1
         op,value,start,end;put,a,1,2;remove,,3,4;get,a,5,6                                  | | 1
         op,value,start,end,status;put,a,1,2,ok;put,b,3,4,aborted;get,b,5,6,ok               | | 1
@@ -137,6 +141,7 @@ class CheckAskOnceTest {
 
         assertExit(64, check(text, null));
         assertExit(1, check(text, "--field read=f:read-index"));
+        assertExit(0, check(text, "--field ignore=f:read-index --total 5"));
     }
 
     @Test

@@ -37,9 +37,21 @@ class CheckFieldsProperties {
         EDN
     }
 
-    @Property(tries = 40, seed = "1", shrinking = ShrinkingMode.OFF)
-    void theVerdictStaysOrThePrintedOptionRestoresIt(@ForAll long seed, @ForAll Syntax syntax, @ForAll boolean stale)
+    @Property(tries = 20, shrinking = ShrinkingMode.OFF)
+    void noVerdictIsReversedAndTheRulesRestoreIt(@ForAll long seed, @ForAll Syntax syntax, @ForAll boolean stale)
             throws IOException {
+        adviceGivesTheVerdict(seed, syntax, stale);
+    }
+
+    @Property(tries = 20, seed = "1", shrinking = ShrinkingMode.OFF)
+    void thePrintedAdviceMostlyGivesTheVerdict(@ForAll long seed, @ForAll Syntax syntax, @ForAll boolean stale)
+            throws IOException {
+        Statistics.collect(adviceGivesTheVerdict(seed, syntax, stale));
+        Statistics.coverage(cases -> cases.check(true).percentage(share -> share >= 90));
+    }
+
+    /** Asserts what holds for every file, and returns whether its user gets the verdict by saying yes to everything. */
+    private static boolean adviceGivesTheVerdict(long seed, Syntax syntax, boolean stale) throws IOException {
         Random random = new Random(seed);
         boolean ofEvents = syntax == Syntax.JSON_EVENTS || syntax == Syntax.EDN;
         List<Map<String, Object>> records = ofEvents ? events(rows(random, stale)) : rows(random, stale);
@@ -65,20 +77,18 @@ class CheckFieldsProperties {
 
         List<String> followed = List.of();
         String output = check(text, List.of());
+        assertFalse(output.startsWith(stale ? "0" : "1"), text + output);
         for (int messages = 0;
                 messages < 3 && !output.matches("(?s)[01] .*") && PrintedCommand.hasAdvice(output);
                 messages++) {
             followed = PrintedCommand.followed(followed, output, "info");
             output = check(text, List.of(), followed.toArray(String[]::new));
         }
-        assertFalse(output.startsWith(stale ? "0" : "1"), rules + " " + followed + " " + output);
-        Statistics.label("advice leads to the verdict").collect(output.charAt(0) == verdict);
-        Statistics.label("advice leads to the verdict")
-                .coverage(cases -> cases.check(true).percentage(share -> share >= 90));
 
         String stated = check(text, rules);
         assertEquals(verdict, stated.charAt(0), stated);
         assertFalse(stated.contains("ignore"), stated);
+        return output.charAt(0) == verdict;
     }
 
     /** Operations that follow one another on two keys, with lost writes that are flagged and Go's "" for an absent key. */

@@ -172,8 +172,8 @@ class CheckOwnModelTest {
             Trusting  | output | write,a,1,;set,a,2,;get,a,,2                | ^2.*write and set.*verbatim
             Trusting  | output | put,a,1,;get,a,,1;GET,a,,2                  | ^2.*get and GET.*verbatim
             Trusting  | output | put,a,1,;cas,a,[1 2],false;get,a,,2         | ^1
-            Trusting  | output | put,a,1,;cas,a,[5 6],false;get,a,,1         | ^0
-            Trusting  | result | get,a,,none;cas,a,[5 6],false               | ^2.*nothing-observed
+            Trusting  | output | put,a,1,;cas,a,[5 6],false;get,a,,1         | ^2.*override constrains
+            Trusting  | result | get,a,,none;cas,a,[5 6],false               | ^2.*override constrains
             Careful   | output | put,a,1,;cas,a,[1 2],false;get,a,,1         | ^1
             Careful   | result | put,a,1,;cas,a,[5 6],false;get,a,,1         | ^0(?!.*warning)
             kv        | result,error | put,a,1,,;cas,a,[1 2],false,;get,a,1,,;cas,a,[1 3],false,timeout | ^1

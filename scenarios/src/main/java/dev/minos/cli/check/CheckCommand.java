@@ -72,35 +72,24 @@ public final class CheckCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "PATH",
             arity = "1..*",
-            description = "A history, a directory with histories (a run, a suite, the store of Jepsen or Maelstrom),"
-                    + " or - for standard input. Formats: docs/reference/history-format.md.")
+            description =
+                    "A history, a directory with histories, or - for standard input (docs/reference/history-format.md).")
     private List<Path> paths = List.of();
 
     @Option(
             names = "--model",
             paramLabel = "M",
-            description =
-                    "Model: kv, register, cas-register, kv-append, mutex, counter, add-and-get, get-and-add, set, queue"
-                            + " or multi-register; or the weaker total-queue, set-full, set-final, counter-bounds, counter-final, unique-ids"
-                            + " or kafka (docs/reference/invariants.md)."
-                            + " For transactions: list-append, rw-register or bank."
-                            + " Or your own model's class, on MINOS_CLASSPATH (docs/guides/write-a-model.md)."
-                            + " Default: recognized from the operations, otherwise kv.")
+            description = "A built-in model or your own class (docs/guides/check-a-history.md). Default: recognized.")
     private @Nullable String model;
 
     @Option(
             names = "--consistency",
             paramLabel = "LEVEL",
             split = ",",
-            description =
-                    "Isolation levels that transactions must satisfy, by Elle's names, such as read-committed,"
-                            + " snapshot-isolation or serializable. Default: strict-serializable, or strong-session-serializable for a format without times.")
+            description = "Isolation levels, by Elle's names. Default: the strongest.")
     private List<String> consistency = new ArrayList<>();
 
-    @Option(
-            names = "--total",
-            paramLabel = "N",
-            description = "Sum of all balances of a bank. Default: the initial sum, as far as the reads show it.")
+    @Option(names = "--total", paramLabel = "N", description = "Sum of a bank's balances. Default: as the reads show.")
     private @Nullable Long total;
 
     @Option(names = "--negative-balances", description = "Allow negative balances in a bank.")
@@ -109,123 +98,84 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--initial",
             paramLabel = "VALUE",
-            description =
-                    "Initial value of every key as JSON (0, '\"text\"', '[1,2]' for a set or queue), or values by key"
-                            + " ('{\"x\":0,\"y\":1}'). Default: absent, zero or empty.")
+            description = "Initial value as JSON, or an object of values by key.")
     private @Nullable String initial;
 
     @Option(
             names = "--nil-read",
             paramLabel = "absent|any",
-            description = "Meaning of a read that returned nil: the key was absent, or any value, as in Knossos."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "Meaning of a read of nil. Default: ${DEFAULT-VALUE}.")
     private String nilRead = "absent";
 
     @Option(
             names = "--ignore-doubt",
             paramLabel = "NAME",
             split = ",",
-            description = "Keep the verdict although this doubt could reverse it. An unknown verdict names its doubt"
-                    + " (docs/reference/history-format.md).")
+            description = "Keep the verdict despite this doubt.")
     private List<String> ignoredDoubts = new ArrayList<>();
 
-    @Option(names = "--fail-on-vacuous", description = "Exit 2 (unknown) if nothing was observed. This is the default.")
+    @Option(names = "--fail-on-vacuous", description = "Exit 2 if nothing was observed (default).")
     private boolean failOnVacuous;
 
     @Option(names = "--independent", description = "Read values as Jepsen's [key value] tuples.")
     private boolean independent;
 
-    @Option(
-            names = "--single-key",
-            description = "Ignore :key and key fields: all operations are on one object, as in Knossos.")
+    @Option(names = "--single-key", description = "Ignore keys: all operations are on one object.")
     private boolean singleKey;
 
-    @Option(
-            names = "--mode",
-            paramLabel = "M",
-            description = "Read mode to check. Default: every mode, each separately.")
+    @Option(names = "--mode", paramLabel = "M", description = "Read mode to check. Default: each separately.")
     private @Nullable String mode;
 
-    @Option(
-            names = "--max-staleness",
-            paramLabel = "TIME",
-            description = "Check bounded staleness instead of linearizability: no read may return a value that was"
-                    + " overwritten more than TIME before the read began. Needs registers and timestamps.")
+    @Option(names = "--max-staleness", paramLabel = "TIME", description = "Allow reads of registers to be so stale.")
     private @Nullable String maxStaleness;
 
-    @Option(
-            names = "--time-unit",
-            paramLabel = "ns|us|ms|s",
-            description =
-                    "Unit of times that are bare numbers. Default: ns for events; for rows, the unit in the header.")
+    @Option(names = "--time-unit", paramLabel = "ns|us|ms|s", description = "Unit of times that are bare numbers.")
     private @Nullable String timeUnit;
 
     @Option(
             names = "--engine",
             paramLabel = "E",
-            description = "Engine: auto, zones, versions, search, knossos, both (auto, and Knossos as a second opinion)"
-                    + " or all. Default: ${DEFAULT-VALUE}.")
+            description = "auto (default), zones, versions, search, knossos, both or all.")
     private String engine = "auto";
 
-    @Option(
-            names = "--format",
-            paramLabel = "F",
-            description =
-                    "File format: auto, jsonl, json, csv, jepsen-edn, jepsen-log, jepsen-txt, porcupine-kv or plume."
-                            + " Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--format", paramLabel = "F", description = "File format. Default: detected.")
     private String format = "auto";
 
     @Option(
             names = "--field",
             paramLabel = "MEANING=FIELD",
             split = ",",
-            description = "Meaning of a field of the file, such as key=input.name, info=gave_up, absent=found:false,"
-                    + " read=op:0 or order=time (docs/reference/history-format.md).")
+            description = "Meaning of a field, such as key=tenant+id or absent=status:404.")
     private List<String> fields = new ArrayList<>();
 
-    @Option(
-            names = "--join",
-            description =
-                    "Check all files as one history, such as one file for each client. Their times give the order.")
+    @Option(names = "--join", description = "Check all files as one history, by their times.")
     private boolean join;
 
     @Option(
             names = "--failed-cas",
             paramLabel = "observe|ignore",
-            description = "Treat every failed CAS as an observation (observe) or none (ignore)."
-                    + " Default: only those that report a mismatch.")
+            description = "Count all failed CAS as mismatches, or none.")
     private @Nullable String failedCas;
 
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            description =
-                    "Time limit for each verdict; keys not decided by then are unknown. Default: ${DEFAULT-VALUE}.")
+            description = "Time limit for each verdict. Default: ${DEFAULT-VALUE}.")
     private String timeout = "60s";
 
-    @Option(
-            names = "--exhaustive",
-            description =
-                    "Decide every key within --timeout. Default: once a key is violated, the other keys get one more second.")
+    @Option(names = "--exhaustive", description = "Decide all keys, also after a violation.")
     private boolean exhaustive;
 
-    @Option(
-            names = "--measure",
-            description = "Measure how far each mode is from linearizable: staleness, delta, gamma, k, sequential"
-                    + " consistency, session guarantees, writes never seen (docs/design/measures.md; register models)."
-                    + " Implies --exhaustive.")
+    @Option(names = "--measure", description = "Measure staleness and weaker guarantees too.")
     private boolean measure;
 
-    @Option(names = "--witness", description = "Print a linearization of each linearizable key.")
+    @Option(names = "--witness", description = "Print a linearization of each key.")
     private boolean witness;
 
     @Option(names = "--json", description = "Print one JSON object per file.")
     private boolean json;
 
-    @Option(
-            names = "--report",
-            paramLabel = "FILE.html",
-            description = "Write one HTML page with the verdict of every history and its counterexamples.")
+    @Option(names = "--report", paramLabel = "FILE.html", description = "Write the results as one HTML page.")
     private @Nullable Path report;
 
     @Option(
@@ -234,14 +184,10 @@ public final class CheckCommand implements Callable<Integer> {
             arity = "0..1",
             fallbackValue = "5",
             defaultValue = "0",
-            description = "Time reading, deciding and explaining N times and print the medians. Knossos is timed"
-                    + " too if it is installed. Default for N: 5.")
+            description = "Time the check N times (default 5).")
     private int bench;
 
-    @Option(
-            names = "--peer",
-            paramLabel = "COMMAND",
-            description = "Command of another checker to time with --bench; {file} is replaced by the history.")
+    @Option(names = "--peer", paramLabel = "COMMAND", description = "Another checker for --bench, with {file}.")
     private @Nullable String peer;
 
     @Override

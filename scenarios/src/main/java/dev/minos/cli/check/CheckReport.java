@@ -69,7 +69,7 @@ public final class CheckReport {
 
     private static CheckedHistory checked(JudgedHistory judged) {
         List<String> warnings = new ArrayList<>();
-        List<String> notes = new ArrayList<>(judged.notes());
+        List<String> notes = new ArrayList<>(judged.remarks(""));
         Map<String, Number> figures = new LinkedHashMap<>();
         List<Witnesses> witnesses = new ArrayList<>();
         for (JudgedMode mode : judged.modes()) {

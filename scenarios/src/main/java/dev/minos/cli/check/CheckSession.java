@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks files, and prints each result as soon as it and those before it are known. Instances are for one thread. */
@@ -23,6 +25,7 @@ public record CheckSession(
     /** Returns the exit code. */
     public int run(List<Path> files) {
         List<Integer> codes = new ArrayList<>();
+        Set<String> commands = new HashSet<>();
         SeparateFiles separate = new SeparateFiles(judge, files.size());
         try (Lookahead lookahead = new Lookahead(judge, files)) {
             for (int i = 0; i < files.size(); i++) {
@@ -34,7 +37,7 @@ public record CheckSession(
                     separate.add(judged).forEach(each -> codes.add(show(each, codes.size() + 1, files.size())));
                 } catch (Unchecked e) {
                     separate.release().forEach(each -> codes.add(show(each, codes.size() + 1, files.size())));
-                    codes.add(show(file, e));
+                    codes.add(show(file, e, commands));
                 }
             }
         }
@@ -53,7 +56,7 @@ public record CheckSession(
         try {
             codes.add(show(judged(files.get(0), files), 1, 1));
         } catch (Unchecked e) {
-            codes.add(show(files.get(0), e));
+            codes.add(show(files.get(0), e, new HashSet<>()));
         }
         return finish(codes);
     }
@@ -131,14 +134,17 @@ public record CheckSession(
         }
     }
 
-    private int show(Path file, Unchecked failure) {
+    /** Shows why a file got no verdict. Its reading is left out if it ends in one of the commands that were shown before. */
+    private int show(Path file, Unchecked failure, Set<String> commands) {
         String sentence = AnomalyText.plain(String.valueOf(failure.getMessage()));
         judge.progress().end();
         if (output.json()) {
             output.out().println(CheckJson.unreadable(file.toString(), sentence));
         }
         output.err().println("minos: " + sentence);
-        failure.details.forEach(new CheckText(output.err())::printPlain);
+        if (!failure.details.isEmpty() && commands.add(failure.details.get(failure.details.size() - 1))) {
+            failure.details.forEach(new CheckText(output.err())::printPlain);
+        }
         if (report != null) {
             report.addUnchecked(file, sentence);
         }

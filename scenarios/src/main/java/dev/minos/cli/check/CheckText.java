@@ -6,7 +6,6 @@ import dev.minos.checker.Doubt;
 import dev.minos.checker.internal.explain.OperationPicture;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.checker.measure.ModeConsistency;
-import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.explain.ViolationText;
@@ -31,15 +30,7 @@ public record CheckText(PrintWriter out) {
         String size = count(judged.operations(), "operation") + ", " + count(judged.keys(), "key");
         boolean isMissing = judged.isOfRun() && !Files.exists(judged.file());
         printPlain(name + ": " + (isMissing ? "no such file" : size + " (" + judged.format() + ")"));
-        Reading reading = judged.reading();
-        if (reading != null) {
-            printCut("  " + reading.line(judged.model()));
-        }
-        for (String note : judged.notes()) {
-            if (!note.startsWith(HistoryFile.IGNORED_COLUMNS)) { // The line of the reading has them.
-                printPlain("  note: " + note);
-            }
-        }
+        judged.remarks("note: ").forEach(remark -> printPlain("  " + remark));
         int width = judged.modes().stream()
                 .mapToInt(m -> name(m.mode()).length())
                 .max()

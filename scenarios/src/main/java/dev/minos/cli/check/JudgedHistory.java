@@ -4,6 +4,7 @@ import dev.minos.checker.Doubt;
 import dev.minos.cli.support.ExitCode;
 import dev.minos.history.History;
 import dev.minos.history.internal.column.Sources;
+import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import dev.minos.scenario.internal.judge.verdict.Verdicts;
 import dev.minos.scenario.internal.record.RunRecord;
@@ -89,5 +90,15 @@ public record JudgedHistory(
     @Nullable
     Reading reading() {
         return isOfRun ? null : Reading.of(history, model);
+    }
+
+    /** Returns the line of the reading, and each note that it does not repeat after a label. */
+    List<String> remarks(String label) {
+        Reading reading = reading();
+        Stream<String> others = notes.stream()
+                .filter(note -> !note.startsWith(HistoryFile.IGNORED_COLUMNS))
+                .map(note -> label + note);
+        return Stream.concat(reading == null ? Stream.of() : Stream.of(reading.line(model)), others)
+                .toList();
     }
 }

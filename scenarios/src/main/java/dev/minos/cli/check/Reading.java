@@ -99,10 +99,10 @@ record Reading(
             line.add(key == null ? "no key" : "key in \"" + key + '"');
         }
         if (!unused.isEmpty()) {
-            line.add("unused fields: " + AnomalyText.first(unused.stream(), MOST_FIELDS));
+            line.add("unused fields: " + AnomalyText.first(unused.stream().map(Phrases::shortened), MOST_FIELDS));
         }
         if (!skipped.isEmpty()) {
-            line.add("unused functions: " + AnomalyText.first(skipped.stream(), MOST_FIELDS));
+            line.add("unused functions: " + AnomalyText.first(skipped.stream().map(Phrases::shortened), MOST_FIELDS));
         }
         if (readsLeftOut > 0) {
             StringJoiner counts = new StringJoiner(", ", " (", ")").setEmptyValue("");

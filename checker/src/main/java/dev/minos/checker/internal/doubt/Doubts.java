@@ -75,6 +75,7 @@ public final class Doubts {
             new Rule(FIELDS, VALID, FileReadings::partialKeys),
             Rule.of(FIELDS, VALID, FileReadings::unexplained),
             new Rule(FAILED_OPERATIONS, VALID, UnheardResponses::ofErrors),
+            Rule.of(FAILED_OPERATIONS, VALID, UnusedEvidence::withheldMismatch),
             new Rule(FIELDS, VALID, UnheardResponses::ofFields),
             new Rule(UNUSED_RESULTS, VALID, UnheardResponses::ofResults),
             Rule.of(UNUSED_RESULTS, VALID, UnusedResults::valueInCompletion),

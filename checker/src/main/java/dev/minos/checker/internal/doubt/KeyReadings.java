@@ -133,12 +133,15 @@ record KeyReadings(Question question, List<FieldWords> parts) {
     String rule() {
         Origin.File file = Objects.requireNonNull(question.history.origin().file());
         Stream<String> names = parts.stream().map(part -> part.isUnused() ? part.name() : file.nameOf(part.name()));
-        Stream<String> present = hasKeys() ? Stream.of(file.nameOf("key")) : Stream.of();
+        Stream<String> present = Stream.of(file.nameOf("key")).filter(name -> hasKeys() && FieldRule.isPrintable(name));
         return Stream.concat(names, present).collect(Collectors.joining("+", "key=", ""));
     }
 
-    /** Returns whether a rule is enough, which it is not if some operations lack the only key. */
+    /** Returns whether a rule is enough. It is not beside independent keys, or if some operations lack the only key. */
     boolean canBeStated() {
+        if (question.history.origin().keyField().equals("value")) {
+            return false;
+        }
         return hasKeys()
                 || parts.size() > 1
                 || IntStream.range(0, question.history.size())

@@ -1,7 +1,9 @@
 package dev.minos.checker.internal.doubt;
 
+import dev.minos.checker.Model;
 import dev.minos.checker.internal.ModelEngines;
 import dev.minos.checker.internal.model.ConfiguredModel;
+import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.internal.model.MutexModel;
 import dev.minos.checker.internal.model.RegisterModel;
 import dev.minos.checker.internal.model.Responses;
@@ -54,6 +56,20 @@ final class UnusedEvidence {
                 ? null
                 : "values such as byte arrays are printed by their identity, so equal contents look different; record"
                         + " them as strings or vectors";
+    }
+
+    /** The file states that a cas saw another value, but a model of the user's own does not get it. */
+    static @Nullable String withheldMismatch(Question question) {
+        History history = question.history;
+        Model<?> model = question.options.model();
+        for (int op = 0; question.hasOwnModel() && op < history.size(); op++) {
+            Operation given = history.refused(op) ? new ModelInput(model, history).get(op) : null;
+            if (given != null && given.outcome() == Outcome.FAIL && !model.constrains(given)) {
+                return "the model " + model.name() + " does not get failed operations, such as "
+                        + question.facts.name(op) + "; override constrains to check what they saw";
+            }
+        }
+        return null;
     }
 
     static @Nullable String duplicates(Question question) {

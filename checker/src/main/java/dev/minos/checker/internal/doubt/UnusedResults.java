@@ -136,9 +136,10 @@ final class UnusedResults {
         }
         // Events that state their outcomes mean their values, as they do for Knossos.
         boolean isAssumed = history.ground(op) == Ground.ASSUMED;
-        return isZero(text)
-                ? isAssumed || history.origin().isOfRows()
-                : isAssumed && isText && WORD.matcher(text).matches();
+        if (isZero(text)) {
+            return isAssumed || history.origin().isOfRows();
+        }
+        return isAssumed && isText && WORD.matcher(text).matches();
     }
 
     /** Returns whether a result is what Go or C++ returns for an absent key. */

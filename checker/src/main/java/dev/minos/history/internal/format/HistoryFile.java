@@ -43,6 +43,20 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
     public static final String FALSE_RESULT =
             "\"result\" is false, which may be an output or a failure; say which with --field output=result or --field outcome=result";
 
+    /** A key of several fields replaces a rule that names some of them, so that an answer can be appended to a command. */
+    public HistoryFile {
+        List<String> all = fields;
+        fields = all.stream()
+                .filter(rule -> all.stream().noneMatch(other -> extendsKey(other, rule)))
+                .toList();
+    }
+
+    private static boolean extendsKey(String rule, String shorter) {
+        return rule.startsWith("key=")
+                && shorter.startsWith("key=")
+                && rule.endsWith("+" + shorter.substring("key=".length()));
+    }
+
     public HistoryFile(Path file, ReadOptions options, List<String> fields) {
         this(file, options, fields, List.of());
     }

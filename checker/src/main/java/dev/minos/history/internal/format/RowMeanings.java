@@ -139,7 +139,7 @@ final class RowMeanings {
         }
         boolean isCas = f.standard.equals(Operation.CAS);
         List<?> pair = null;
-        if (isCas && row.header().has(Column.EXPECTED)) {
+        if (row.header().has(Column.EXPECTED) && Functions.standard(f.standard).equals(Operation.CAS)) {
             pair = Arrays.asList(cell(row, Column.EXPECTED), value);
         } else if (isCas
                 && (isCsv && value instanceof String text ? CsvCells.elements(text) : value) instanceof List<?> both
@@ -314,8 +314,8 @@ final class RowMeanings {
         if (replacement == null) {
             return value;
         }
-        boolean isCasInColumns =
-                f.standard.equals(Operation.CAS) && row.header().has(Column.EXPECTED);
+        boolean isCasInColumns = Functions.standard(f.standard).equals(Operation.CAS)
+                && row.header().has(Column.EXPECTED);
         return value == null || isCasInColumns ? replacement : value;
     }
 

@@ -5,6 +5,8 @@ import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.column.Origin;
 import dev.minos.history.internal.column.Origin.Field;
 import dev.minos.history.internal.column.Origin.Layout;
+import dev.minos.history.internal.convention.Meaning;
+import dev.minos.history.internal.convention.UsualNames;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.history.internal.format.HistoryFile.Naming;
@@ -105,9 +107,10 @@ final class OtherReadings implements Origin.File {
     private List<String> guessedLayout() {
         try {
             String parts = isOfRows ? "key|value|output|outcome|expected" : "value|output|expected";
-            Map<String, String> meanings = guesses().meanings();
+            Map<String, String> meanings = guesses().sample.meanings();
             if (unused().stream()
-                    .noneMatch(field -> meanings.getOrDefault(field.name(), "").matches(parts))) {
+                    .noneMatch(field ->
+                            meanings.getOrDefault(field.name(), "").matches(parts) && !isAlwaysOk(history, field))) {
                 return List.of();
             }
             List<String> rules = Proposal.of(report.source(), naming).rules();
@@ -115,6 +118,14 @@ final class OtherReadings implements Origin.File {
         } catch (IOException unreadable) {
             return List.of();
         }
+    }
+
+    /** Returns whether all operations have usual words of success in the field, which spares counting the whole file. */
+    static boolean isAlwaysOk(History history, Field field) {
+        return IntStream.range(0, history.size())
+                .mapToObj(op -> field.at(history.invokedRecord(op)))
+                .distinct()
+                .allMatch(word -> UsualNames.meaning(field.name(), word) == Meaning.OK);
     }
 
     /** Whether the field grows from each invocation to its completion, but not from each event to the next. */
@@ -190,8 +201,8 @@ final class OtherReadings implements Origin.File {
             return meaning.equals("error")
                     ? meaning
                     : meaning.equals("output")
-                            ? guesses().resultField()
-                            : guesses().field(meaning);
+                            ? guesses().sample.resultField()
+                            : guesses().sample.field(meaning);
         } catch (IOException unreadable) {
             return meaning;
         }

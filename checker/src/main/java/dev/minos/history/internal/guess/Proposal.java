@@ -11,7 +11,6 @@ import dev.minos.history.internal.text.BadInput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +28,9 @@ public final class Proposal {
 
     private Proposal(FieldSample sample, List<FieldRule> given, FieldGuesses layout, Naming naming) {
         this.layout = layout;
-        counts = new WordGuesses(sample, layout, given);
+        counts = new WordGuesses(sample, layout.sample, given);
         functions = counts.functions(naming != Naming.STANDARD);
-        outcomes = layout.knows("f") ? counts.outcomes() : List.of();
+        outcomes = layout.sample.knows("f") ? counts.outcomes() : List.of();
     }
 
     /** Returns the proposal for what the rules of the file leave open. */
@@ -61,11 +60,12 @@ public final class Proposal {
         }
         FieldGuesses layout = layoutOf(source);
         for (Origin.Field unused : file.unused()) {
-            String meaning = layout.meanings().getOrDefault(unused.name(), "");
+            String meaning = layout.sample.meanings().getOrDefault(unused.name(), "");
             boolean matters = meaning.equals("outcome")
-                    ? of(source, naming).hasOpenFailures(unused.name())
+                    ? !OtherReadings.isAlwaysOk(history, unused)
+                            && of(source, naming).hasOpenFailures(unused.name())
                     : meaning.matches("key|value|output");
-            if (matters && layout.layout().contains(meaning + "=" + unused.name())) {
+            if (matters && layout.layout().contains(meaning + "=" + layout.sample.field(meaning))) {
                 return '"' + BadInput.brief(unused.name()) + "\" seems to hold the " + meaning + "s";
             }
         }
@@ -92,7 +92,7 @@ public final class Proposal {
 
     /** Errors often differ in a detail, or have a comma, so one rule stands for all of them where that is the same. */
     private String rule(Word word) {
-        boolean isError = word.field().equals(layout.field("error"));
+        boolean isError = word.field().equals(layout.sample.field("error"));
         boolean areAllInfo = outcomes.stream()
                 .filter(other -> other.field().equals(word.field()))
                 .allMatch(other -> other.meaning().equals("info"));
@@ -105,7 +105,7 @@ public final class Proposal {
                 .map(rule -> {
                     String filler = !rule.contains(":")
                             ? "start"
-                            : rule.contains("=" + layout.field("f") + ":") ? "ignore" : "info";
+                            : rule.contains("=" + layout.sample.field("f") + ":") ? "ignore" : "info";
                     return rule.replaceFirst("^" + FieldRule.GAP + "=", filler + "=");
                 })
                 .toList();
@@ -136,14 +136,10 @@ public final class Proposal {
         if (layout.layout().contains(FieldRule.GAP + "=" + field)) {
             return GAP + " (start or end)";
         }
-        boolean isOfEvents = layout.isOfEvents() && JepsenEvents.isField(field) && !layout.knows(field);
+        boolean isOfEvents = layout.sample.isOfEvents() && JepsenEvents.isField(field) && !layout.sample.knows(field);
         boolean hasWords = outcomes.stream().anyMatch(word -> word.field().equals(field));
-        String meaning = layout.meanings().entrySet().stream()
-                .filter(entry -> entry.getKey().equals(field)
-                        || List.of(entry.getKey().split("\\+", -1)).contains(field))
-                .map(Map.Entry::getValue)
-                .findFirst()
-                .orElse(hasWords ? "outcome" : isOfEvents ? field : "unused");
+        String meaning =
+                layout.sample.meanings().getOrDefault(field, hasWords ? "outcome" : isOfEvents ? field : "unused");
         return meaning.equals("f") ? "f (the function)" : meaning;
     }
 

@@ -62,7 +62,7 @@ final class WordGuesses {
     }
 
     final Map<String, Integer> fieldCounts = new LinkedHashMap<>();
-    private final FieldGuesses layout;
+    private final Assignment fields;
     private final List<FieldRule> given;
     private final Map<String, Map<String, Uses>> words = new LinkedHashMap<>();
     private final Set<String> results = new HashSet<>();
@@ -73,23 +73,23 @@ final class WordGuesses {
 
     private final Set<String> writtenZeros = new HashSet<>();
 
-    WordGuesses(FieldSample sample, FieldGuesses layout, List<FieldRule> given) {
-        this.layout = layout;
+    WordGuesses(FieldSample sample, Assignment fields, List<FieldRule> given) {
+        this.fields = fields;
         this.given = given;
         Map<String, Map<String, String>> open = new HashMap<>();
         sample.all().forEach(record -> {
             record.forEach((field, text) -> fieldCounts.merge(field, text.isEmpty() ? 0 : 1, Integer::sum));
             String process = text(record, "process");
-            Map<String, String> invocation = layout.isInvocation(record) ? null : open.remove(process);
+            Map<String, String> invocation = fields.isInvocation(record) ? null : open.remove(process);
             Map<String, String> request = invocation == null ? record : invocation;
             hasSteps |= text(record, "value").matches("(?s)\\[\\W*\\[.*");
             countZero(record, function(request));
             if (invocation == null) {
-                count(layout.field("f"), text(record, "f"), request, record);
+                count(fields.field("f"), text(record, "f"), request, record);
             }
-            if (layout.isInvocation(record)) {
+            if (fields.isInvocation(record)) {
                 open.put(process, record);
-                count(layout.field("type"), text(record, "type"), Map.of(), record);
+                count(fields.field("type"), text(record, "type"), Map.of(), record);
             } else {
                 countResponse(request, record);
             }
@@ -97,35 +97,35 @@ final class WordGuesses {
     }
 
     private void countZero(Map<String, String> record, String f) {
-        String text = record.get(f.equals(Operation.READ) ? layout.resultField() : layout.field("value"));
+        String text = record.get(f.equals(Operation.READ) ? fields.resultField() : fields.field("value"));
         if (text == null || !text.matches("0?")) {
             return;
-        } else if (f.equals(Operation.READ) && !layout.isInvocation(record)) {
+        } else if (f.equals(Operation.READ) && !fields.isInvocation(record)) {
             readZeros.merge(text, 1, Integer::sum);
-        } else if (f.matches("write|cas") && (layout.isInvocation(record) || !layout.isOfEvents())) {
+        } else if (f.matches("write|cas") && (fields.isInvocation(record) || !fields.isOfEvents())) {
             writtenZeros.add(text);
         }
     }
 
     private String text(Map<String, String> record, String meaning) {
-        return record.getOrDefault(layout.field(meaning), "");
+        return record.getOrDefault(fields.field(meaning), "");
     }
 
     private String function(Map<String, String> request) {
-        return layout.function(text(request, "f"));
+        return fields.function(text(request, "f"));
     }
 
     private void countResponse(Map<String, String> request, Map<String, String> response) {
         response.forEach((field, text) -> {
-            if (!text.isEmpty() && !field.equals(layout.field("f"))) {
+            if (!text.isEmpty() && !field.equals(fields.field("f"))) {
                 count(field, text, request, response);
             }
         });
-        if (layout.knows("outcome") && text(response, "outcome").isEmpty()) {
-            count(layout.field("outcome"), "", request, response);
+        if (fields.knows("outcome") && text(response, "outcome").isEmpty()) {
+            count(fields.field("outcome"), "", request, response);
         }
         if (Functions.isQuery(function(request))) {
-            results.add(response.getOrDefault(layout.resultField(), ""));
+            results.add(response.getOrDefault(fields.resultField(), ""));
         }
     }
 
@@ -141,7 +141,7 @@ final class WordGuesses {
             uses.count++;
             uses.byFunction.merge(f, 1, Integer::sum);
             uses.queries += Functions.isQuery(f) ? 1 : 0;
-            uses.withData += Functions.isQuery(f) && FieldRule.isSet(record.get(layout.resultField())) ? 1 : 0;
+            uses.withData += Functions.isQuery(f) && FieldRule.isSet(record.get(fields.resultField())) ? 1 : 0;
         }
     }
 
@@ -151,20 +151,23 @@ final class WordGuesses {
 
     /** Returns the functions. Those of a log, of transactions and of a model of the user's own may have any name. */
     List<Word> functions(boolean isForOwnModel) {
-        String field = layout.field("f");
-        List<String> all = of(field).keySet().stream().map(layout::function).toList();
+        String field = fields.field("f");
+        List<String> all = of(field).keySet().stream().map(fields::function).toList();
         boolean takesAnyName = isForOwnModel || hasSteps;
         List<Word> functions = new ArrayList<>();
         of(field).forEach((word, uses) -> {
             String own = UsualNames.among(Functions.standard(word), all);
-            String meant = layout.function(word);
+            String meant = fields.function(word);
             if (stated(field, word) != null) {
                 functions.add(new Word(field, word, uses.count, String.valueOf(stated(field, word)), false));
             } else if (takesAnyName || own.matches(OTHER_FUNCTIONS)) {
                 functions.add(new Word(field, word, uses.count, word, false));
             } else if (Functions.KNOWN.contains(own)
                     && (!Functions.isKnown(word) || meant.equals(Functions.standard(word)))) {
-                functions.add(new Word(field, word, uses.count, own, false));
+                // The rules of outcomes see a function by itself, so they need to be told what it means beside the
+                // others.
+                functions.add(
+                        new Word(field, word, uses.count, own, own.equals(Operation.DELETE) && !own.equals(meant)));
             } else {
                 functions.add(new Word(
                         field, word, uses.count, Functions.KNOWN.contains(meant) ? meant : FieldRule.GAP, true));
@@ -181,14 +184,14 @@ final class WordGuesses {
                 String stated = stated(field, word);
                 Word found =
                         stated == null ? guessed(field, word, uses) : new Word(field, word, uses.count, stated, false);
-                if (found != null && !field.equals(layout.field("f"))) {
+                if (found != null && !field.equals(fields.field("f"))) {
                     outcomes.add(found);
                 }
             });
         }
-        String results = layout.resultField();
+        String results = fields.resultField();
         boolean isOfRegisters =
-                of(layout.field("f")).keySet().stream().map(layout::function).allMatch(Functions.ON_ONE_KEY::contains);
+                of(fields.field("f")).keySet().stream().map(fields::function).allMatch(Functions.ON_ONE_KEY::contains);
         readZeros.forEach((zero, count) -> {
             if (isOfRegisters && !writtenZeros.contains(zero) && stated(results, zero) == null) {
                 outcomes.add(new Word(results, zero, count, "absent", true));
@@ -198,7 +201,7 @@ final class WordGuesses {
     }
 
     private @Nullable String stated(String field, String word) {
-        String renamed = layout.meanings().getOrDefault(field, field);
+        String renamed = fields.meanings().getOrDefault(field, field);
         return given.stream()
                 .filter(rule -> rule.field().equals(field) || rule.field().equals(renamed))
                 .filter(rule -> !rule.renames() && rule.holds(word))
@@ -208,7 +211,7 @@ final class WordGuesses {
     }
 
     private @Nullable Word guessed(String field, String word, Uses uses) {
-        String meaning = layout.meanings().getOrDefault(field, "");
+        String meaning = fields.meanings().getOrDefault(field, "");
         Outcome known = OutcomeWords.of(Header.plain(word));
         if (meaning.equals("type")) {
             return type(field, word, uses);
@@ -218,21 +221,28 @@ final class WordGuesses {
             return new Word(field, word, uses.count, proposed(field, word, uses), true);
         }
         Meaning usual = UsualNames.meaning(field, word);
-        boolean isFlag = meaning.isEmpty() && word.matches("true|false") && !layout.isGiven(field);
+        boolean isFlag = meaning.isEmpty()
+                && word.matches("true|false")
+                && given.stream().noneMatch(rule -> rule.field().equals(field));
         boolean isAbsence = usual == Meaning.ABSENT && (isFlag ? uses.queries > 0 : !uses.hasWrites());
         if (isAbsence && (isFlag || meaning.matches("error|output"))) {
             return new Word(field, word, uses.count, "absent", true);
         } else if (usual == Meaning.INFO && (isFlag || (meaning.equals("output") && known != null))) {
             return new Word(field, word, uses.count, "info", true);
         }
+        if (isFlag && word.equals("false") && field.matches("(?i).*(swapped|won|succeeded|applied)")) {
+            return uses.byFunction.keySet().equals(Set.of(Operation.CAS))
+                    ? new Word(field, word, uses.count, "mismatch", true)
+                    : null;
+        }
         // A flag of success is false after a timeout too.
         boolean explainsFlag =
-                meaning.equals("error") && of(layout.field("outcome")).containsKey("false") && Row.isError(word);
+                meaning.equals("error") && of(fields.field("outcome")).containsKey("false") && Row.isError(word);
         return explainsFlag && uses.count > uses.queries ? new Word(field, word, uses.count, "info", true) : null;
     }
 
     private Word type(String field, String word, Uses uses) {
-        if (layout.isInvocation(Map.of(field, word))) {
+        if (fields.isInvocation(Map.of(field, word))) {
             return new Word(field, word, uses.count, "invoke", false);
         } else if (JepsenEvents.isType(Header.plain(word))) {
             return new Word(field, word, uses.count, Header.plain(word), false);
@@ -242,7 +252,11 @@ final class WordGuesses {
     }
 
     private @Nullable Word knownOutcome(String field, String word, Uses uses, @Nullable Outcome known) {
-        if (known != null) {
+        boolean mayBeRefusal = uses.byFunction.keySet().stream().anyMatch(f -> f.matches("cas|acquire|release"));
+        boolean isUnexplained = !mayBeRefusal && !fields.knows("error") && uses.hasWrites();
+        if (word.equals("false") && isUnexplained) {
+            return new Word(field, word, uses.count, isRead(uses) ? FieldRule.GAP : "info", true);
+        } else if (known != null) {
             return new Word(field, word, uses.count, known.name().toLowerCase(Locale.ROOT), false);
         }
         // Where a field of codes has none, there was no response.
@@ -259,9 +273,12 @@ final class WordGuesses {
         } else if (uses.withData > 0 && 2 * uses.withData >= uses.queries) {
             return "ok";
         }
-        // If the value of such a write is read, the verdict depends on whether the word means fail or info.
-        boolean isRead = !Collections.disjoint(uses.values, results);
-        return uses.hasWrites() && !isRead && !mayAcknowledge(field, uses) ? "info" : FieldRule.GAP;
+        return uses.hasWrites() && !isRead(uses) && !mayAcknowledge(field, uses) ? "info" : FieldRule.GAP;
+    }
+
+    /** Returns whether the value of a write with the word is read, so that the verdict depends on fail or info. */
+    private boolean isRead(Uses uses) {
+        return !Collections.disjoint(uses.values, results);
     }
 
     /** Returns whether some function has this word, and no word that is known to acknowledge it. */
