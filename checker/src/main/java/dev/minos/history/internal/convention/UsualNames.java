@@ -1,9 +1,9 @@
 package dev.minos.history.internal.convention;
 
-import dev.minos.history.internal.rows.Header;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -48,7 +48,13 @@ public final class UsualNames {
     private static final Pattern REFUSAL = Pattern.compile(
             "fail|failed|failure|aborted|rejected|conflict|preconditionfailed|409|412|40001|not(applied|committed|stored)");
 
+    private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]+");
+
     private UsualNames() {}
+
+    private static String plain(String text) {
+        return PUNCTUATION.matcher(text.toLowerCase(Locale.ROOT)).replaceAll("");
+    }
 
     private static Map<String, String> byName(Map<String, String> byFunction) {
         Map<String, String> functions = new HashMap<>();
@@ -63,7 +69,7 @@ public final class UsualNames {
 
     /** Returns the function that a part of an unknown name suggests, for a proposal, or null if there is none. */
     public static @Nullable String resembled(String name) {
-        String plain = Header.plain(name);
+        String plain = plain(name);
         List<String> found = PARTS.keySet().stream()
                 .filter(f -> plain.matches(".*(" + PARTS.get(f) + ").*"))
                 .toList();
@@ -89,7 +95,7 @@ public final class UsualNames {
      */
     public static @Nullable Meaning meaning(String field, String content) {
         String name = field.substring(field.lastIndexOf('.') + 1);
-        String word = Header.plain(
+        String word = plain(
                 switch (content) {
                     case "true" -> name;
                     case "false" -> "not" + name;
