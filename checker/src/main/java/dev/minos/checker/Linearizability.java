@@ -1,12 +1,12 @@
 package dev.minos.checker;
 
 import dev.minos.checker.internal.Engines;
+import dev.minos.checker.internal.ModelEngines;
 import dev.minos.checker.internal.dispatch.CheckRun;
 import dev.minos.checker.internal.dispatch.ClientOrderCheck;
 import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
 import dev.minos.checker.internal.doubt.Doubts;
 import dev.minos.checker.internal.doubt.Doubts.Guarantee;
-import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.history.History;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.function.IntConsumer;
  *
  * By locality (Herlihy and Wing 1990 §3) a history is linearizable if each key's part is, so keys are decided
  * independently, on all cores. A crash, a lack of memory or the deadline within one key makes that key unknown and
- * affects no other. A verdict that another plausible reading of the history would reverse is unknown too: see {@link Doubt}.
+ * affects no other. A verdict is unknown too if there is evidence for another reading that reverses it: see {@link Doubt}.
  */
 public final class Linearizability {
     /** The engines that decide any model. */
@@ -91,7 +91,7 @@ public final class Linearizability {
     }
 
     private static Engines engines(CheckOptions options) {
-        return ConfiguredModel.of(options.model()).engines();
+        return ModelEngines.of(options.model());
     }
 
     private static void requireFittingEngine(CheckOptions options) {

@@ -40,7 +40,7 @@ public final class History {
 
     /** The functions that tell nothing about the state that they found. */
     private static final Set<String> BLIND =
-            Set.of(Operation.WRITE, Operation.DELETE, "add", "inc", "dec", "append", "enqueue");
+            Set.of(Operation.WRITE, Operation.DELETE, "add", "remove", "inc", "dec", "append", "enqueue");
 
     private static final Set<String> DECLINABLE = Set.of("acquire", "release");
 
@@ -54,6 +54,9 @@ public final class History {
     private final List<Event> events;
     private final List<String> notes;
     private final Origin origin;
+
+    /** A check asks for the partition several times, so it is kept once it is known. */
+    private volatile @Nullable Partition byKey;
 
     private History(
             Columns columns,
@@ -518,9 +521,9 @@ public final class History {
                         || (outcome(i) == Outcome.OK && (!BLIND.contains(f(i)) || tells(i)) && !declined(i)));
     }
 
-    /** Returns whether an add was answered with whether the element was new. */
+    /** Returns whether an add or a remove was answered with whether it changed the set. */
     private boolean tells(int i) {
-        return f(i).equals("add")
+        return (f(i).equals("add") || f(i).equals("remove"))
                 && values.get(result(i)) instanceof Boolean
                 && !(values.get(argument(i)) instanceof Boolean);
     }
@@ -532,7 +535,12 @@ public final class History {
 
     /** Returns the operations by key, in the order in which the keys appear first. */
     public Partition byKey() {
-        return new Partition(this, this::key);
+        Partition known = byKey;
+        if (known == null) {
+            known = new Partition(this, this::key);
+            byKey = known;
+        }
+        return known;
     }
 
     /** Returns all operations as one part, which has no key. */

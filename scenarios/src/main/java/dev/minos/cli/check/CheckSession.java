@@ -8,14 +8,20 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks files, and prints each result as soon as it and those before it are known. Instances are for one thread. */
 public record CheckSession(
         HistoryJudge judge, Output output, @Nullable CheckReport report) {
-    /** Where and how results are printed. */
-    public record Output(PrintWriter out, PrintWriter err, boolean json, boolean witness) {}
+    /**
+     * Where and how results are printed.
+     *
+     * @param command the arguments of {@code minos}, as they were typed
+     */
+    public record Output(PrintWriter out, PrintWriter err, boolean json, boolean witness, List<String> command) {}
 
     /** Returns the exit code. */
     public int run(List<Path> files) {
@@ -24,6 +30,7 @@ public record CheckSession(
 
     int run(List<Path> files, List<StoredCommands.Result> wholes) {
         List<Integer> codes = new ArrayList<>();
+        Set<String> commands = new HashSet<>();
         SeparateFiles separate = new SeparateFiles(judge, files.size());
         try (Lookahead lookahead = new Lookahead(judge, files)) {
             for (int i = 0; i < files.size(); i++) {
@@ -35,7 +42,7 @@ public record CheckSession(
                     separate.add(judged).forEach(each -> codes.add(show(each, codes.size() + 1, files.size())));
                 } catch (Unchecked e) {
                     separate.release().forEach(each -> codes.add(show(each, codes.size() + 1, files.size())));
-                    codes.add(show(file, e));
+                    codes.add(show(file, e, commands));
                 }
             }
         }
@@ -64,7 +71,7 @@ public record CheckSession(
         try {
             codes.add(show(judged(files.get(0), files), 1, 1));
         } catch (Unchecked e) {
-            codes.add(show(files.get(0), e));
+            codes.add(show(files.get(0), e, new HashSet<>()));
         }
         return finish(codes);
     }
@@ -81,15 +88,24 @@ public record CheckSession(
         private static final long serialVersionUID = 1;
         private final int code;
 
+        private final transient List<String> details;
+
         Unchecked(String message, int code) {
+            this(message, code, List.of());
+        }
+
+        Unchecked(String message, int code, List<String> details) {
             super(message, null, false, false);
             this.code = code;
+            this.details = details;
         }
     }
 
     private JudgedHistory judged(Path file, List<Path> joined) throws Unchecked {
         try {
             return joined.isEmpty() ? judge.judge(file) : judge.judgeJoined(joined);
+        } catch (OwnerQuestion e) {
+            throw new Unchecked(String.valueOf(e.getMessage()), e.code(), e.lines(output.command()));
         } catch (HistoryFormatException e) {
             throw new Unchecked(String.valueOf(e.getMessage()), ExitCode.UNREADABLE_INPUT);
         } catch (IOException e) {
@@ -133,13 +149,17 @@ public record CheckSession(
         }
     }
 
-    private int show(Path file, Unchecked failure) {
+    /** Shows why a file got no verdict. Its reading is left out if it ends in one of the commands that were shown before. */
+    private int show(Path file, Unchecked failure, Set<String> commands) {
         String sentence = AnomalyText.plain(String.valueOf(failure.getMessage()));
         judge.progress().end();
         if (output.json()) {
             output.out().println(CheckJson.unreadable(file.toString(), sentence));
         }
         output.err().println("minos: " + sentence);
+        if (!failure.details.isEmpty() && commands.add(failure.details.get(failure.details.size() - 1))) {
+            failure.details.forEach(new CheckText(output.err())::printPlain);
+        }
         if (report != null) {
             report.addUnchecked(file, sentence);
         }

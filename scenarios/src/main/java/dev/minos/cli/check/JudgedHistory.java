@@ -4,6 +4,7 @@ import dev.minos.checker.Doubt;
 import dev.minos.cli.support.ExitCode;
 import dev.minos.history.History;
 import dev.minos.history.internal.column.Sources;
+import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import dev.minos.scenario.internal.judge.verdict.Verdicts;
 import dev.minos.scenario.internal.record.RunRecord;
@@ -14,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What was found of one file.
@@ -82,5 +84,21 @@ public record JudgedHistory(
             }
         }
         return ExitCode.AS_EXPECTED;
+    }
+
+    /** Returns how the file was read, or null if it is the history of a run, which has only one reading. */
+    @Nullable
+    Reading reading() {
+        return isOfRun ? null : Reading.of(history, model);
+    }
+
+    /** Returns the line of the reading, and each note that it does not repeat after a label. */
+    List<String> remarks(String label) {
+        Reading reading = reading();
+        Stream<String> others = notes.stream()
+                .filter(note -> !note.startsWith(HistoryFile.IGNORED_COLUMNS))
+                .map(note -> label + note);
+        return Stream.concat(reading == null ? Stream.of() : Stream.of(reading.line(model)), others)
+                .toList();
     }
 }

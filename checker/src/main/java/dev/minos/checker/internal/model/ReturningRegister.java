@@ -1,6 +1,5 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.checker.internal.Engines;
 import dev.minos.checker.internal.model.RegisterModel.Content;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -53,12 +52,12 @@ public record ReturningRegister(RegisterModel register, Set<String> returning, b
     }
 
     @Override
-    public Engines engines() {
-        return new Engines();
+    public boolean constrains(Operation failed) {
+        return register.constrains(failed);
     }
 
     @Override
-    public boolean constrains(Operation failed) {
-        return register.constrains(failed);
+    public String describe(Content state) {
+        return register.describe(state);
     }
 }

@@ -36,8 +36,26 @@ import org.jspecify.annotations.Nullable;
  * @param kept the records of the file, which the readings {@link #with} other rules share
  */
 public record HistoryFile(Path file, ReadOptions options, List<String> fields, List<Path> joined, Kept kept) {
+    /** The beginning of the note that names the columns which were not recognized. */
+    public static final String IGNORED_COLUMNS = "ignored columns: ";
+
     /** Why a file is refused for a model of the user's own. */
-    public static final String FALSE_RESULT = "\"result\" is false, which may be an output or a failure";
+    public static final String FALSE_RESULT =
+            "\"result\" is false, which may be an output or a failure; say which with --field output=result or --field outcome=result";
+
+    /** A key of several fields replaces a rule that names some of them, so that an answer can be appended to a command. */
+    public HistoryFile {
+        List<String> all = fields;
+        fields = all.stream()
+                .filter(rule -> all.stream().noneMatch(other -> extendsKey(other, rule)))
+                .toList();
+    }
+
+    private static boolean extendsKey(String rule, String shorter) {
+        return rule.startsWith("key=")
+                && shorter.startsWith("key=")
+                && rule.endsWith("+" + shorter.substring("key=".length()));
+    }
 
     public HistoryFile(Path file, ReadOptions options, List<String> fields) {
         this(file, options, fields, List.of());
@@ -175,8 +193,10 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
     /** Adds the meaning that the built-in models give to what the reader recorded; throws a {@link BadInput} if it has none. */
     private static void interpret(HistoryDraft draft, Naming naming, ReadOptions.Keys keys) {
         Conventions conventions = new Conventions(draft);
-        if (naming != Naming.AS_WRITTEN || draft.traits.contains(Trait.ANY_SPELLING)) {
-            conventions.rename();
+        if (naming == Naming.STANDARD) {
+            conventions.renameForBuiltInModels();
+        } else if (naming == Naming.FOR_OWN_MODEL || draft.traits.contains(Trait.ANY_SPELLING)) {
+            conventions.respell();
         }
         conventions.interpret();
         if (keys != ReadOptions.Keys.INDEPENDENT && (naming == Naming.STANDARD || draft.traits.contains(Trait.ROWS))) {
@@ -235,23 +255,29 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
      * syntax. Unknown outcomes stay as they are. The table is empty if the fields of the format have no names.
      */
     public Table table() throws IOException {
-        synchronized (kept) {
-            FileTable read = kept.records.get();
-            if (read == null || (read.refusal() != null && !kept.hadRules)) {
-                read = joined.isEmpty() ? records() : JoinedFiles.read(this, true, Map.of());
-                kept.set(read, true);
-            }
-            synchronized (read.table().cells()) {
-                try {
-                    return mapping().forSample().apply(read.table());
-                } catch (BadInput beyondALimit) {
-                    return read.table().copy(0);
-                }
+        Table written = records();
+        synchronized (written.cells()) {
+            try {
+                return mapping().forSample().apply(written);
+            } catch (BadInput beyondALimit) {
+                return written.copy(0);
             }
         }
     }
 
-    private FileTable records() throws IOException {
+    /** Returns the records of {@link #table} as they are written. The caller must not change them. */
+    public Table records() throws IOException {
+        synchronized (kept) {
+            FileTable read = kept.records.get();
+            if (read == null || (read.refusal() != null && !kept.hadRules)) {
+                read = joined.isEmpty() ? readRecords() : JoinedFiles.read(this, true, Map.of());
+                kept.set(read, true);
+            }
+            return read.table();
+        }
+    }
+
+    private FileTable readRecords() throws IOException {
         Format format = Format.JSON;
         Table table = FileTable.tableFor(format);
         HistoryFormatException refusal = null;

@@ -5,6 +5,7 @@ import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.Limits;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Table {
     private static final int BYTES_PER_BATCH = 1 << 20;
+    private static final int RECORDS_PER_BATCH = 1 << 12;
 
     private final Cells cells;
     private final Map<String, Field> fields = new LinkedHashMap<>();
@@ -99,13 +101,16 @@ public final class Table {
             throw new BadInput(line, Limits.TOO_MANY_FIELDS);
         }
         lines.set(size++, Math.toIntExact(linesBefore + line));
-        if (size % Field.PAGE == 0 || bytes() >= endOfBatch) {
+        if (size % RECORDS_PER_BATCH == 0 || bytes() >= endOfBatch) {
             afterBatch.run();
             endOfBatch = bytes() + BYTES_PER_BATCH;
         }
     }
 
     public void add(long line, Map<String, @Nullable Object> record) {
+        if (record.size() > Limits.FIELDS) {
+            throw new BadInput(line, Limits.TOO_MANY_FIELDS);
+        }
         record.forEach((name, content) -> field(name).put(size, content));
         add(line);
     }
@@ -187,6 +192,24 @@ public final class Table {
             }
         }
         return flat;
+    }
+
+    /** Returns a field that holds the list of the contents of these fields, in each record that has any of them. */
+    public Field combined(List<Field> parts) {
+        Field combined = new Field(cells);
+        Map<List<Integer>, Integer> codes = new HashMap<>();
+        for (int record = 0; record < size; record++) {
+            int at = record;
+            List<Integer> ofParts = parts.stream().map(part -> part.code(at)).toList();
+            if (!ofParts.stream().allMatch(Cells::isNull)) {
+                combined.set(
+                        at,
+                        codes.computeIfAbsent(
+                                ofParts,
+                                first -> cells.of(first.stream().map(cells::get).toList(), combined)));
+            }
+        }
+        return combined;
     }
 
     /** Passes on a content, or the entries of a map or list that {@code opens} accepts. A map without a name is opened too. */
