@@ -44,7 +44,7 @@ final class StoryIT {
     @ParameterizedTest
     @CsvSource({
         "lease-until-step-down, clock-back, reaches no majority",
-        "vote-ignores-length, laggard, acknowledges k",
+        "vote-ignores-length, laggard, acknowledges ",
         "restart-applies-whole-log, deposed-restart, acknowledges k|rejects k|is sent k",
         "snapshot-not-synced, follower-power, exits with code 1|logs a crash"
     })

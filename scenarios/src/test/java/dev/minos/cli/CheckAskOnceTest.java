@@ -72,6 +72,23 @@ class CheckAskOnceTest {
         assertExit(code, ClientFiles.check(Map.of("h", text + ";"), "h", options));
     }
 
+    @ParameterizedTest
+    @CsvSource({"fail, a, 0", "info, a, 0", "fail, b, 1", "fail, '', 1"})
+    void theFlagOfOffersSaysNothingOfPolls(String meaning, String polled, int code) throws IOException {
+        String text =
+                "op,value,accepted,start,end;offer,x,true,1,2;poll,x,,3,4;offer,a,true,5,6;offer,c,false,7,8;poll,"
+                        + polled + ",,9,10";
+
+        assertExit(code, check(text, "--field " + meaning + "=accepted:false"));
+    }
+
+    @Test
+    void aSetWithoutElementsIsNotConvicted() throws IOException {
+        String text = "op,args,output,start,end;add,5,true,1,2;add,6,true,3,4;remove,5,true,5,6;contains,5,true,7,8";
+
+        assertFalse(check(text, null).contains("VIOLATED"), text);
+    }
+
     @Test
     void aWordWithoutEvidenceIsAGapThatTakesEveryMeaning() throws IOException {
         String text = "op,value,start,end,status;put,a,1,2,ok;get,a,3,4,ok;get,,5,6,E17";

@@ -62,7 +62,7 @@ final class CheckWorkloadTest {
         assertTrue(
                 out.toString()
                         .contains("run.json:1: There is no workload 'jigsaw'. Known: registers, counter, set, lock,"
-                                + " watch, pages, list-append, rw-register, bank, log, maelstrom."),
+                                + " watch, pages, retries, list-append, rw-register, bank, log, maelstrom."),
                 out.toString());
     }
 

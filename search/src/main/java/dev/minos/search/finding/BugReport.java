@@ -118,7 +118,7 @@ public record BugReport(LocatedFinding located, String system, String minos, Str
 
                     minos replay %s --times 3
 
-                %s If the store is at another path, copy system.yaml, correct it, and add `--system FILE`.
+                %s If the store is at another path, copy system.yaml, correct it, and add the option --system FILE.
                 The requests and the nodes' logs behind this report are in %s.
 
                 %s%s""".formatted(

@@ -8,6 +8,7 @@ import dev.minos.checker.internal.model.AppendModel;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.InvariantModel;
 import dev.minos.checker.internal.model.MultiRegisterModel;
+import dev.minos.checker.internal.model.MutableSetModel;
 import dev.minos.checker.internal.model.QueueModel;
 import dev.minos.checker.internal.model.RegisterModel;
 import dev.minos.checker.internal.model.SetModel;
@@ -32,8 +33,13 @@ public final class Vacuity {
     private static final String NOTHING = "there is nothing to check: ";
     private static final Set<String> WRITES = Set.of(Operation.WRITE, Operation.CAS, "append", "add", "enqueue");
 
-    private static final Set<Class<?>> STORES_VALUES =
-            Set.of(RegisterModel.class, AppendModel.class, SetModel.class, QueueModel.class, MultiRegisterModel.class);
+    private static final Set<Class<?>> STORES_VALUES = Set.of(
+            RegisterModel.class,
+            AppendModel.class,
+            SetModel.class,
+            MutableSetModel.class,
+            QueueModel.class,
+            MultiRegisterModel.class);
 
     private Vacuity() {}
 

@@ -17,6 +17,7 @@ import dev.minos.history.internal.table.Meanings;
 import dev.minos.history.internal.table.Table;
 import dev.minos.history.internal.text.BadInput;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -200,6 +201,9 @@ final class FieldMapping {
         private final EventMapping.OfTable ofEvent;
         private final List<Place> places = new ArrayList<>();
 
+        /** For each flag of failure, the functions that have values but never the flag, as the file spells them. */
+        private final Map<RuleMatcher, Set<String>> withoutFlag = new HashMap<>();
+
         Batch(Table written, Map<String, Field> renamed, Table to, boolean isOfRows) {
             this.isOfRows = isOfRows;
             rows = new Rows(to);
@@ -221,6 +225,29 @@ final class FieldMapping {
                         asRenamed,
                         to.field(name)));
             }
+            places.stream()
+                    .filter(place -> place.matcher.rule.isFlag() && place.matcher.rule.holds(null))
+                    .filter(place -> place.matcher.rule.meaning().matches("fail|info"))
+                    .forEach(place -> withoutFlag.put(place.matcher, functionsWithout(place)));
+        }
+
+        private Set<String> functionsWithout(Place flag) {
+            Set<String> withValue = new HashSet<>();
+            Set<String> withFlag = new HashSet<>();
+            for (int record = 0; isOfRows && record < words.table.size(); record++) {
+                Row row = rows.get(record);
+                if (!flag.matches.of(code(flag, row)).text().isEmpty()) {
+                    withFlag.add(row.word(Column.F));
+                } else if (hasResult(row)) {
+                    withValue.add(row.word(Column.F));
+                }
+            }
+            withValue.removeAll(withFlag);
+            return withValue;
+        }
+
+        private static boolean hasResult(Row row) {
+            return FieldRule.isSet(row.get(row.header().has(Column.RESULT) ? Column.RESULT : Column.VALUE));
         }
 
         void map(int record) {
@@ -271,6 +298,7 @@ final class FieldMapping {
         }
 
         private void markFunction(Row row, Field functions, List<RuleMatcher> matched) {
+            String spelled = row.word(Column.F);
             // A completion that lacks the flag of a function has that of its invocation.
             boolean completes = !isOfRows
                     && !says(matched, "invoke")
@@ -282,13 +310,14 @@ final class FieldMapping {
                     break;
                 }
             }
-            if (says(matched, "fail")
-                    && Functions.QUERIES.contains(
-                            words.of(functions, row.record()).function())
-                    && FieldRule.isSet(row.get(row.header().has(Column.RESULT) ? Column.RESULT : Column.VALUE))) {
-                // A read that returned a value has not failed just because it leaves a flag empty.
-                matched.removeIf(matcher ->
-                        matcher.rule.meaning().equals("fail") && matcher.rule.isFlag() && !matcher.hasContent());
+            if (Functions.isQuery(words.of(functions, row.record()).function())) {
+                // An empty flag does not fail a read that returned a value, nor one whose function has no such flag.
+                matched.removeIf(
+                        matcher -> withoutFlag.getOrDefault(matcher, Set.of()).contains(spelled)
+                                || (matcher.rule.meaning().equals("fail")
+                                        && matcher.rule.isFlag()
+                                        && !matcher.hasContent()
+                                        && hasResult(row)));
             }
         }
     }

@@ -20,6 +20,7 @@ public final class FaultWords {
         {"slow-fsync (\\S+)", "delay each fsync of $1 by"},
         {"strobe (\\S+) (\\S+) (\\S+)", "let $1 run for $2 and pause for $3 in turn"},
         {"flaky (\\S+) (\\S+) (\\S+)", "connect $1 for $2 and cut it off for $3 in turn"},
+        {"cut (\\w+)<>(\\S+)", "cut the links between $1 and $2"},
         {"cut (\\w+)>(\\S+)", "cut the links from $1 to $2"},
         {"slow all>all", "delay the traffic between all nodes by"},
         {"slow (\\S+)", "delay the traffic of $1 by"},
