@@ -10,7 +10,7 @@ workload:
     - {count: 3, rate: 15, mix: {retried-write: 1}}
     # These clients wait for seconds before they repeat a write, so that every fault falls between two copies.
     - {count: 12, rate: 5, mix: {held-write: 1}}
-    - {count: 3, rate: 20, mix: {strongest-read: 1, node-local-read: 1}}
+    - {count: 3, rate: 20, mix: {strongest-read: 1, leader-local-read: 1, node-local-read: 1}}
 warm-up: 1s
 time: 14s
 schedule:
@@ -19,4 +19,4 @@ schedule:
   - {wait: 2s, fault: kill all, for: 500ms, reach: restart}
   - {wait: 4s, until: {writes: 20, within: 10s}}
 quiet: 1s
-expect: {strongest: kept, node-local: kept}
+expect: {strongest: kept, leader-local: kept, node-local: kept}

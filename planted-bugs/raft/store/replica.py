@@ -93,7 +93,7 @@ class Replica:
         storage = self.storage
         if storage.snapshot.last + self.settings.snapshot_every <= self.applied <= storage.last:
             log(f"taking a snapshot at index {self.applied}")
-            clients = self.mistake.choose("table-not-in-snapshot", dict(self.clients), {})
+            clients = {} if self.mistake.made("table-not-in-snapshot") else dict(self.clients)
             storage.save(Snapshot(self.applied, storage.term_at(self.applied), dict(self.data), clients), keep)
 
     def install(self, snapshot: Snapshot) -> None:

@@ -1,5 +1,6 @@
 package dev.minos.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -61,6 +62,19 @@ final class RetriesIT {
         assertTrue(probe.code() == 0 && Printed.unwrapped(probe.text()).contains(probed), probe.text());
         Shell.Said run = minos(system, "run retries");
         assertTrue(run.code() == code && run.text().contains(result), run.text());
+    }
+
+    @Test
+    @TakesLong
+    void aStoreWithoutADiskIsNotKilled() throws Exception {
+        assumeTrue(Tools.find("redis-server").isPresent(), "redis-server is not installed");
+        String system = SYSTEM.formatted(SCRIPT.formatted("<"))
+                .replace("'yes'", "'no'")
+                .replace("once: true", "once: true, survives: []");
+
+        Shell.Said said = minos(system, "run retries");
+
+        assertEquals(0, said.code(), said.text());
     }
 
     @Test

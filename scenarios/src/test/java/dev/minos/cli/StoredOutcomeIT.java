@@ -73,7 +73,7 @@ final class StoredOutcomeIT {
             boolean hasEnded = text(copy.resolve(record)).contains(end);
             Conclusion outcome = hasEnded ? Conclusion.EXPECTED : Conclusion.UNKNOWN;
             String junit = text(copy.resolve("junit.xml"));
-            RunsIndex.Entry row = listed(copy, copy.getParent());
+            RunsIndex.Entry row = listed(copy, copy.resolveSibling(""));
 
             assertTrue(hasEnded || !junit.contains("errors=\"0\""), junit);
             assertEquals(outcome, row.outcome());

@@ -14,6 +14,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.host.LoggedErrors;
+import dev.minos.system.internal.spi.TraitNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +79,9 @@ public record DescribedTarget(StoreAccess store, SystemUnderTest system, Boolean
 
     @Override
     public Set<Capability> capabilities() {
-        return store.driver().capabilities().stream()
+        Stream<Capability> promised = system.capabilities().stream()
+                .filter(capability -> capability.name().startsWith(TraitNames.EXACTLY_ONCE.name()));
+        return Stream.concat(store.driver().capabilities().stream(), promised)
                 .filter(capability -> !isLeftOut(capability))
                 .collect(Collectors.toSet());
     }

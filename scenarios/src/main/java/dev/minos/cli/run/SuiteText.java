@@ -15,6 +15,7 @@ import dev.minos.scenario.internal.judge.mode.Figures;
 import dev.minos.scenario.internal.judge.mode.FurtherSends;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.judge.verdict.DiskFaults;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.record.Note;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.record.Saturation;
@@ -141,7 +142,11 @@ final class SuiteText {
                 .flatMap(mode -> Stream.ofNullable(mode.details().get(FurtherSends.DETAIL)))
                 .limit(1)
                 .map(sends -> "Sent more than once: " + String.join("; ", sends));
-        return Stream.concat(resent, DiskFaults.harshness(new RunDirectory(result.directory())).stream())
+        Stream<String> beyond = result.verdict().notes().clauses(Note.Effect.FACT).stream()
+                .filter(clause -> clause.kind() == Clause.Kind.BEYOND_PROMISE)
+                .map(clause -> StringUtils.capitalize(clause.sentence()) + ".");
+        return Stream.of(resent, beyond, DiskFaults.harshness(new RunDirectory(result.directory())).stream())
+                .flatMap(lines -> lines)
                 .toList();
     }
 

@@ -6,8 +6,11 @@ import dev.minos.fault.Plan;
 import dev.minos.fault.internal.language.Alias;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
+import dev.minos.scenario.internal.describe.Hazards;
 import dev.minos.system.Capability;
+import dev.minos.system.internal.spi.TraitNames;
 import dev.minos.testbed.fit.Fitting.UnfitException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -61,9 +64,19 @@ public record FaultFitting(Fitting system, Function<Fault, @Nullable String> lac
                 || !withoutConditions(builtIn).containsAll(withoutConditions(written))) {
             return scenario;
         }
-        Scenario supported = FaultOmission.of(scenario, line -> line, fault -> obstacle(fault) == null, leftOut::add);
+        Scenario sized = scenario;
+        Scenario supported = FaultOmission.of(
+                scenario, line -> line, fault -> obstacle(fault) == null && !losesClients(sized, fault), leftOut::add);
         // Without any fault left, the reason is that of the first one.
         return supported.breaks() ? supported : scenario;
+    }
+
+    /** Returns whether a fault of the workload {@code retries} may cost the store its table of clients, by its own promises. */
+    private boolean losesClients(Scenario scenario, Fault fault) {
+        Hazards hazards = new Hazards(system.traits().promises().heldTo(scenario.holdTo()), scenario.nodes());
+        Plan alone = Plan.of(new Plan.Step(Duration.ZERO, Duration.ofSeconds(1), fault));
+        return scenario.workload().kind().needs().contains(TraitNames.EXACTLY_ONCE)
+                && !hazards.of(scenario.following(scenario.name(), alone)).isEmpty();
     }
 
     /** A copy of a built-in scenario from a release without conditions is still that scenario. */

@@ -76,7 +76,7 @@ public final class CounterModel implements BuiltInModel<Long> {
                     "the " + operation.f()
                             + " of a counter changes it by 1, but this one has the value " + amount + " (index "
                             + operation.index()
-                            + "); record other amounts as add, or name a result with --field output=FIELD");
+                            + "); record other amounts as an add, negative for a decrease, or name a result with --field output=FIELD");
         }
         return 1;
     }

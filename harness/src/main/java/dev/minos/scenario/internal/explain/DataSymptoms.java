@@ -153,6 +153,10 @@ final class DataSymptoms {
                 || reads.stream().noneMatch(read -> read.result() instanceof Number);
         Optional<Operation> first = reads.stream()
                 .filter(read -> isVisible && read.invokedNanos() > goneNanos)
+                // A concurrent write may have replaced it in the usual way, long before both were lost.
+                .filter(read -> !write.f().equals(Operation.WRITE)
+                        || Objects.equals(
+                                read.result(), reads.get(reads.size() - 1).result()))
                 .findFirst();
         Optional<Operation> missing = first.or(
                 () -> reads.stream().filter(read -> !returns(read, write)).reduce((earlier, last) -> last));

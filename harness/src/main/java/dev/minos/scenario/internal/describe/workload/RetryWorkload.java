@@ -6,7 +6,9 @@ import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadProvider;
 import dev.minos.scenario.WorkloadRun;
+import dev.minos.scenario.internal.describe.Plural;
 import dev.minos.scenario.internal.describe.promise.ExactlyOncePromise;
+import dev.minos.scenario.internal.describe.state.Copy;
 import dev.minos.scenario.internal.describe.state.RetryState;
 import dev.minos.scenario.internal.describe.workload.access.Retries;
 import dev.minos.system.Capability;
@@ -36,9 +38,11 @@ public final class RetryWorkload implements WorkloadProvider {
                         Stream.concat(Stream.of(PROMPT, HELD), WRITES.stream()).toList(), List.of("MODE-read"))
                 .clients(RetryWorkload::clients)
                 .state((history, workload) -> RetryState.of(history))
-                .checker("reads show each write exactly once", ExactlyOncePromise::check)
+                .checker("show each write exactly once", ExactlyOncePromise::check)
                 .requiredBy(anyClaim -> true)
                 .untested(ExactlyOncePromise::untested)
+                .remark(history ->
+                        "Minos repeated " + Plural.groupedCount(Copy.in(history).size(), "write") + ".")
                 .freshKeys()
                 .needs(TraitNames.EXACTLY_ONCE)
                 .orNeeds(Capability.IDEMPOTENT_WRITES);

@@ -182,7 +182,9 @@ public abstract class ClientContext implements BuiltInRun {
 
     void responded(String node, Request request, Reply reply) {
         // In a run without faults, a refused final read must not count as healthy behaviour, or it would excuse itself.
-        if (disturbedNanos < 0 && !isStopping()) {
+        // A node that takes no writes may still acknowledge the copy of one.
+        boolean mayBeCopy = request instanceof Request.Once && reply.outcome() == Outcome.OK;
+        if (disturbedNanos < 0 && !isStopping() && !mayBeCopy) {
             healthy.responded(node, request, reply);
         }
         if (reply.outcome() == Outcome.OK && request.changes()) {
