@@ -122,7 +122,8 @@ final class DescribedRunIT {
         assertEquals(ExitCode.VIOLATED, run(Quirk.FORGETS_WORKLOAD_OVERWRITES, text -> text, anything), output);
         String headline = verdict().at("/lostWrites/count").asLong() + " acknowledged writes lost";
         assertTrue(verdict().path("sentence").asText().startsWith(headline), output);
-        assertTrue(output.contains("violated: " + headline) && output.contains("lost writes "), output);
+        assertTrue(
+                output.contains("  " + headline) && output.contains("Failed: an acknowledged write is lost"), output);
         assertTrue(junit("failure").getTextContent().startsWith(headline));
         assertEquals(junit("failure").getAttribute("message"), junit("failure").getTextContent());
         assertTrue(read("report.html").contains("<h1 id=\"verdict-heading\">" + headline));

@@ -190,12 +190,12 @@ final class MaelstromIT {
     @TakesLong
     void staleReadsAreFoundReplayedAndShrunk() throws IOException {
         String faults = "--time-limit 4 --nemesis partition --nemesis-interval 1 --seed 70";
-        minos(1, "maelstrom " + RAFT + "local-reads " + faults, "stale reads");
+        minos(1, "maelstrom " + RAFT + "local-reads " + faults, "a stale read");
         Path run = latest();
         minos(1, "replay " + run, "1 of 1 replay failed");
         String shrunk = minos(0, "shrink --trials 3 --times 2 " + run, "Passed: shrunk to 1 fault");
         // Either of the run's two faults is enough.
         assertTrue(shrunk.matches("(?s).*\\nplan:\\n  - '[^\\n]*n0[^\\n]*'\\nexpect:.*"), shrunk);
-        minos(1, shrunk.replaceFirst("(?s).*scenario minos (run [^\n]*).*", "$1"), "stale reads");
+        minos(1, shrunk.replaceFirst("(?s).*scenario minos (run [^\n]*).*", "$1"), "a stale read");
     }
 }

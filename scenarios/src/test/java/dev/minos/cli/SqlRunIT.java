@@ -47,7 +47,7 @@ final class SqlRunIT {
     @Test
     void pausesAndKillsCauseNoFalseAlarm() throws IOException, InterruptedException {
         String output = run(ExitCode.AS_EXPECTED, installed("postgres").name(), "transaction-crashes");
-        assertFalse(output.contains("No rule matches"), output);
+        assertFalse(output.contains("no rule of the system file matches"), output);
     }
 
     @Test
