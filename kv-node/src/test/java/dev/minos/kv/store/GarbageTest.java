@@ -13,12 +13,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.RocksDBException;
 
 final class GarbageTest {
     /** The manual's size of one copy, for a state of up to 32 MiB. */
@@ -72,6 +75,32 @@ final class GarbageTest {
             } finally {
                 compactions.forEach(Runnable::run);
             }
+        }
+    }
+
+    @Test
+    void aFailedCompactionStopsNeitherWritesNorLaterCompactions(@TempDir Path directory) throws Exception {
+        AtomicInteger attempts = new AtomicInteger();
+        Executor failingOnce = compaction -> {
+            if (attempts.incrementAndGet() == 1) {
+                throw new StoreException("compacting the store failed", new RocksDBException("No space left"));
+            }
+            compaction.run();
+        };
+        try (StoreMemory memory = StoreMemory.of(StoreMemory.DEFAULT_BYTES);
+                Store store = Store.open(directory, StoreLimits.DEFAULT, memory);
+                FlushOptions flush = new FlushOptions();
+                Garbage garbage = new Garbage(store.db(), failingOnce)) {
+            store.db().put(new byte[1], new byte[1]);
+            store.db().flush(flush);
+            store.db().delete(new byte[1]);
+            assertTrue(garbage.collect().isCompletedExceptionally());
+            assertTrue(garbage.tableBytes() > 0);
+
+            garbage.written(1 << 20, 0);
+            garbage.collect().join();
+
+            assertEquals(0, garbage.tableBytes());
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.minos.kv.store.state;
 
 import dev.minos.kv.store.StoreException;
+import dev.minos.kv.support.RareWarning;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +33,7 @@ public final class Garbage implements AutoCloseable {
     /** Yields the size that it left, which includes the indexes and sessions that no counter covers. */
     private volatile CompletableFuture<Long> compaction;
 
+    private final RareWarning failures = new RareWarning(Garbage.class, "a compaction failed, and will be repeated");
     private final AtomicLong waitedNanos = new AtomicLong();
     private long nextWarningNanos = System.nanoTime();
     private long untilCheckBytes;
@@ -53,7 +55,7 @@ public final class Garbage implements AutoCloseable {
         CompletableFuture<Long> last = compaction;
         boolean isIdle = last.isDone();
         if (isIdle) {
-            compactedBytes = last.join();
+            compactedBytes = last.exceptionally(logged -> compactedBytes).join();
         }
         long state = Math.max(compactedBytes, Math.max(allowedBytes, LEAST_STATE_BYTES));
         long excess = tableBytes() - state;
@@ -65,9 +67,12 @@ public final class Garbage implements AutoCloseable {
         }
     }
 
-    /** Starts a full compaction, after the one that may be running. Any thread, but not during {@link #close}. */
+    /**
+     * Starts a full compaction, after the one that may be running, whether that succeeds or not: RocksDB recovers from a
+     * full disk by itself, and reports a lasting error to the next write. Any thread, but not during {@link #close}.
+     */
     public synchronized CompletableFuture<Long> collect() {
-        compaction = compaction.thenApplyAsync(before -> compact(), executor);
+        compaction = compaction.exceptionally(logged -> 0L).thenApplyAsync(before -> compact(), executor);
         return compaction;
     }
 
@@ -104,6 +109,9 @@ public final class Garbage implements AutoCloseable {
             db.compactRange(db.getDefaultColumnFamily(), null, null, options);
             return lowestLevelBytes();
         } catch (RocksDBException e) {
+            if (!options.canceled()) {
+                failures.log(String.valueOf(e.getMessage()));
+            }
             throw new StoreException("compacting the store failed", e);
         }
     }
