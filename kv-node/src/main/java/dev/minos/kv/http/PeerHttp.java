@@ -74,13 +74,14 @@ public final class PeerHttp {
         return request(address, path).POST(HttpRequest.BodyPublishers.ofByteArray(ServerJson.bytes(body)));
     }
 
-    /** Follows no redirect, and sends nothing twice. */
+    /** Follows no redirect, ignores the JVM's proxy, and sends nothing twice. */
     public synchronized HttpClient client() {
         if (client == null) {
             HttpClient.Builder builder = HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
                     .connectTimeout(Duration.ofSeconds(1))
                     .followRedirects(HttpClient.Redirect.NEVER)
+                    .proxy(HttpClient.Builder.NO_PROXY)
                     .executor(executor);
             if (tls != null) {
                 builder.sslContext(tls.client());

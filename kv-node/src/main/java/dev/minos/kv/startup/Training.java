@@ -111,6 +111,7 @@ public final class Training {
 
     private static void exercise(List<Peer> peers) throws IOException, InterruptedException {
         HttpClient client = HttpClient.newBuilder()
+                .proxy(HttpClient.Builder.NO_PROXY)
                 .followRedirects(HttpClient.Redirect.NORMAL)
                 .connectTimeout(Duration.ofSeconds(5))
                 .build();

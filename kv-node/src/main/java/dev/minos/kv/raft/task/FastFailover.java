@@ -6,6 +6,7 @@ import dev.minos.kv.raft.transport.Observers;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
@@ -141,7 +142,7 @@ public final class FastFailover extends Chore {
      * connection and then closes it, whereas a node sends its HTTP/2 settings or waits for the TLS handshake.
      */
     static boolean isRefused(InetSocketAddress address) {
-        try (Socket knock = new Socket()) {
+        try (Socket knock = new Socket(Proxy.NO_PROXY)) {
             // A name is looked up again, since an address that was unresolved once stays so.
             knock.connect(new InetSocketAddress(address.getHostString(), address.getPort()), KNOCK_MILLIS);
             knock.setSoTimeout(KNOCK_MILLIS);

@@ -1,14 +1,17 @@
 package dev.minos.kv.raft.task;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.ConfiguredProxy;
 import dev.minos.kv.fixture.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +48,15 @@ final class FastFailoverTest {
             accepting.start();
             InetSocketAddress address = new InetSocketAddress("127.0.0.1", server.getLocalPort());
             return IntStream.range(0, 20).anyMatch(attempt -> FastFailover.isRefused(address));
+        }
+    }
+
+    @Test
+    void theProbeIgnoresTheProxyOfTheJvm() {
+        int port = FreePorts.next();
+        try (ConfiguredProxy proxy = new ConfiguredProxy(port)) {
+            assertTrue(FastFailover.isRefused(new InetSocketAddress("127.0.0.1", port)));
+            assertEquals(List.of(), proxy.asked());
         }
     }
 }
