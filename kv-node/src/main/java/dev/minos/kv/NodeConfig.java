@@ -10,9 +10,12 @@ import dev.minos.kv.startup.Security;
 import dev.minos.kv.store.StoreLimits;
 import dev.minos.kv.store.StoreMemory;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -79,6 +82,8 @@ public record NodeConfig(
         if (!isAlone) {
             requireConcrete("--http", Objects.requireNonNull(self.http()));
             requireConcrete("--raft", self.raft());
+            requireUriHosts(self);
+            peers.forEach(NodeConfig::requireUriHosts);
         }
         if (snapshotEvery < 10 || segmentBytes < 16 << 10) {
             throw new IllegalArgumentException(
@@ -105,6 +110,24 @@ public record NodeConfig(
             throw new IllegalArgumentException(flag + " " + Peer.hostAndPort(address)
                     + ": must be an address that the other nodes can connect to, unless you set --advertise"
                     + flag.substring(1));
+        }
+    }
+
+    /** The clients of gRPC and of HTTP connect only to a host that {@link URI} accepts, even if its name resolves. */
+    private static void requireUriHosts(Peer peer) {
+        for (InetSocketAddress address : Arrays.asList(peer.raft(), peer.http(), peer.inner())) {
+            if (address == null) {
+                continue;
+            }
+            try {
+                new URI("//" + Peer.hostAndPort(address)).parseServerAuthority();
+            } catch (URISyntaxException e) {
+                throw new IllegalArgumentException(
+                        "the nodes cannot connect to " + peer.id() + " at '" + address.getHostString()
+                                + "': a host name may have letters, digits, '-' and '.', but no underscore, and the part"
+                                + " after its last dot must begin with a letter; use another name or an IP address",
+                        e);
+            }
         }
     }
 
