@@ -15,7 +15,8 @@ public final class LeaderContact {
     public LeaderContact(BooleanSupplier hasLeader, LongSupplier nanoTime) {
         this.hasLeader = hasLeader;
         this.nanoTime = nanoTime;
-        this.lastSeenNanos = nanoTime.getAsLong();
+        // A node that has just started may have been without a leader for any time.
+        this.lastSeenNanos = nanoTime.getAsLong() - GRACE.toNanos() - 1;
     }
 
     /** Looks at the present state, so contact is back as soon as a leader is. Call it several times within {@link #GRACE}. */

@@ -31,4 +31,11 @@ final class LeaderContactTest {
         now++;
         assertTrue(contact.isLost());
     }
+
+    @Test
+    void aNodeThatHasSeenNoLeaderSinceItsStartGetsNoGracePeriod() {
+        assertTrue(contact.isLost());
+        hasLeader = true;
+        assertFalse(contact.isLost());
+    }
 }
