@@ -40,7 +40,18 @@ final class UsualFormsIT {
                 assertEquals(400, append(cluster, wrong).statusCode(), wrong);
             }
             assertEquals("{\"log\":\"xx\"}", cluster.read("n1", "/key/log").body());
+            assertQuotesAreNoPartOfASequence(cluster);
         }
+    }
+
+    private static void assertQuotesAreNoPartOfASequence(TestCluster cluster) throws Exception {
+        HttpResponse<String> quoted = append(cluster, "\"c1:1\"");
+        assertEquals(200, quoted.statusCode(), quoted.body());
+        assertEquals(quoted.body(), append(cluster, "c1:1").body());
+        for (String wrong : List.of("\"c1:2", "c1:2\"", "\"\"c1:2\"\"", "\"", "\"\"")) {
+            assertEquals(400, append(cluster, wrong).statusCode(), wrong);
+        }
+        assertEquals("{\"log\":\"xxx\"}", cluster.read("n1", "/key/log").body());
     }
 
     private static HttpResponse<String> append(TestCluster cluster, String key) throws Exception {

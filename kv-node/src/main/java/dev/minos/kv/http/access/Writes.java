@@ -50,8 +50,9 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
     private static final HttpString REPEATED = new HttpString("Minos-Repeated");
 
     /** The IETF's draft of the header puts the key in quotes, and most clients do not. */
-    private static final Pattern UUID_KEY =
-            Pattern.compile("(\"?)(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})\\1");
+    private static final Pattern QUOTED = Pattern.compile("\"(.*)\"");
+
+    private static final Pattern UUID_KEY = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private static final AttachmentKey<Long> BEGAN_NANOS = AttachmentKey.create(Long.class);
 
@@ -396,8 +397,9 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
         if (header == null) {
             return null;
         }
-        Matcher uuid = UUID_KEY.matcher(header);
-        String key = uuid.matches() ? uuid.group(2).toLowerCase(Locale.ROOT) + ":1" : header;
+        Matcher quoted = QUOTED.matcher(header);
+        String bare = quoted.matches() ? quoted.group(1) : header;
+        String key = UUID_KEY.matcher(bare).matches() ? bare.toLowerCase(Locale.ROOT) + ":1" : bare;
         int colon = key.lastIndexOf(':');
         try {
             Session said = new Session(
