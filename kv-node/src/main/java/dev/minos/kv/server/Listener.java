@@ -5,6 +5,7 @@ import io.undertow.UndertowOptions;
 import io.undertow.server.DefaultByteBufferPool;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.protocol.http.HttpOpenListener;
+import io.undertow.util.Headers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -77,6 +78,11 @@ public final class Listener implements AutoCloseable {
         http.setRootHandler(exchange -> {
             ParseErrors.suspendDuring(exchange);
             admission.requested(exchange);
+            if (exchange.isHttp10() && exchange.isPersistent()) {
+                // Otherwise the client waits for the connection to end (RFC 9112 §C.2.2). Undertow replaces the
+                // header if it closes the connection after all.
+                exchange.getResponseHeaders().put(Headers.CONNECTION, "keep-alive");
+            }
             handler.handleRequest(exchange);
         });
         Xnio xnio = Xnio.getInstance(Listener.class.getClassLoader());

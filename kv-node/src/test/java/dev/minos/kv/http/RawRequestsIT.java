@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -194,6 +195,18 @@ final class RawRequestsIT {
                 assertEquals(size, Objects.requireNonNull(event.value()).size());
             }
         }
+    }
+
+    /** A client such as {@code ab -k} otherwise waits for the end of the connection. */
+    @Test
+    void aClientOfHttp10IsToldWhetherItsConnectionStaysOpen() throws Exception {
+        String said = answers("GET /health HTTP/1.0\r\nConnection: Keep-Alive\r\n\r\n"
+                + "GET /key/absent HTTP/1.0\r\nConnection: keep-alive\r\n\r\n"
+                + "GET /health HTTP/1.0\r\n\r\n");
+        assertEquals(
+                List.of("Connection: keep-alive", "Connection: keep-alive", "Connection: close"),
+                said.lines().filter(line -> line.startsWith("Connection:")).toList(),
+                said);
     }
 
     @Test
