@@ -23,13 +23,15 @@ public final class StoreMemory implements AutoCloseable {
     private static final int PARTITION_BYTES = 4 << 10;
 
     private final long bytes;
+    private final int stores;
     private final int openFiles;
     private final LRUCache cache;
     private final WriteBufferManager writeBuffers;
     private final BloomFilter bloom;
 
-    private StoreMemory(long bytes, int openFiles) {
-        this.openFiles = openFiles;
+    private StoreMemory(long bytes, int stores) throws IOException {
+        this.stores = stores;
+        this.openFiles = Capacity.ofProcess(stores).storeFiles();
         this.bytes = bytes;
         this.cache = new LRUCache(bytes);
         // Counted in the cache: while much is being written, less is cached.
@@ -48,15 +50,19 @@ public final class StoreMemory implements AutoCloseable {
             throw new IllegalArgumentException(bytes + " bytes are too few for a store");
         }
         NativeLibrary.load();
-        return new StoreMemory(bytes, Capacity.ofProcess(stores).storeFiles());
+        return new StoreMemory(bytes, stores);
     }
 
     void applyTo(Options options) {
+        long bufferBytes = Math.min(WRITE_BUFFER_BYTES, bytes / 8);
         options.setWriteBufferManager(writeBuffers)
                 .setMaxOpenFiles(openFiles)
                 // Each shard rounds its part of the open files up, and the default is 64 shards.
                 .setTableCacheNumshardbits(2)
-                .setWriteBufferSize(Math.min(WRITE_BUFFER_BYTES, bytes / 8))
+                .setWriteBufferSize(bufferBytes)
+                // A store takes a whole block from the shared budget for its first writes. RocksDB's default is an
+                // eighth of the buffer, with which many stores exhaust the budget and flush all the time.
+                .setArenaBlockSize(Math.min(bufferBytes, bytes / 4 / stores) / 8)
                 .setTableFormatConfig(new BlockBasedTableConfig()
                         .setBlockCache(cache)
                         // A large value gets a block of its own, so that reading a small neighbour does not load it.
