@@ -270,11 +270,10 @@ public final class Store implements AutoCloseable {
 
     /**
      * Reads one state of the store, and passes the reader an index that is at least that of the last deletion of a key,
-     * or of any key with a prefix, in that state. The index never decreases, and is equal on replicas in the same
-     * state.
+     * or of any key with a prefix, in that state. See {@link EventLog#lastDeletion} for {@code seen}.
      */
-    public <T> T view(byte[] key, boolean isPrefix, BiFunction<View, Long, T> reader) {
-        return View.read(db, () -> events.lastDeletion(key, isPrefix, applying), applying, reader);
+    public <T> T view(byte[] key, boolean isPrefix, long seen, BiFunction<View, Long, T> reader) {
+        return View.read(db, () -> events.lastDeletion(key, isPrefix, seen, applying), applying, reader);
     }
 
     /** Returns the changes after a cursor, in order, or null if some of them have been compacted. */

@@ -284,7 +284,9 @@ final class LocksProperties {
     /** The index that Consul's API derives never decreases, and grows with every change of the result. */
     private void compareIndex(Store store, String key, boolean isPrefix) {
         Map<String, Held> result = keys.subMap(key, true, isPrefix ? key + "~" : key, true);
-        long deleted = !isPrefix && !result.isEmpty() ? 0 : store.view(bytes(key), isPrefix, (view, last) -> last);
+        long deleted = !isPrefix && !result.isEmpty()
+                ? 0
+                : store.view(bytes(key), isPrefix, Long.MAX_VALUE, (view, last) -> last);
         long current = result.values().stream().mapToLong(Held::version).reduce(Math.max(1, deleted), Math::max);
         String name = key + " " + isPrefix;
         long previous = Objects.requireNonNullElse(indexes.put(name, current), 1L);

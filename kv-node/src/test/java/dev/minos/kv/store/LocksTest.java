@@ -165,7 +165,7 @@ final class LocksTest {
         assertEquals(
                 0,
                 Objects.requireNonNull(store.lease(LockSession.lease(session))).keys());
-        assertEquals(index, store.<Long>view("k5".getBytes(UTF_8), false, (view, deleted) -> deleted));
+        assertEquals(index, store.<Long>view("k5".getBytes(UTF_8), false, Long.MAX_VALUE, (view, deleted) -> deleted));
     }
 
     /** With a lock delay of an hour, which counts as a minute. */

@@ -110,7 +110,7 @@ final class Queries implements AutoCloseable {
         }
         Hold.end(exchange);
         long nanos = wait == 0 ? DEFAULT_WAIT.toNanos() : Math.min(wait, LONGEST_WAIT.toNanos());
-        Waiter waiter = new Waiter(exchange, query, freshness, index, System.nanoTime() + nanos);
+        Waiter waiter = new Waiter(exchange, query.after(index), freshness, index, System.nanoTime() + nanos);
         waiters.add(waiter);
         waiter.await();
     }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param queue where it would wait now, by a quick look
  * @param measure looks at the state without loading values; its argument is the index of the last deletion that may concern it
  * @param respond makes the response from the same state
+ * @param seen the index that the client waits beyond; {@link Long#MAX_VALUE} if it does not wait
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 record Query(
@@ -26,7 +27,8 @@ record Query(
         @Nullable Supplier<Listing> listing,
         Supplier<ReadQueue> queue,
         BiFunction<View, Long, Measure> measure,
-        Function<View, Response> respond) {
+        Function<View, Response> respond,
+        long seen) {
     /** Of a response that is not streamed. The list of sessions is sorted in memory. */
     static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 10;
 
@@ -45,6 +47,21 @@ record Query(
         Measure(long index, long bytes) {
             this(index, bytes, bytes);
         }
+    }
+
+    Query(
+            KvGroup group,
+            byte @Nullable [] key,
+            @Nullable Supplier<Listing> listing,
+            Supplier<ReadQueue> queue,
+            BiFunction<View, Long, Measure> measure,
+            Function<View, Response> respond) {
+        this(group, key, listing, queue, measure, respond, Long.MAX_VALUE);
+    }
+
+    /** Returns this query for a client that waits beyond an index, which is unsigned. */
+    Query after(long index) {
+        return new Query(group, key, listing, queue, measure, respond, index < 0 ? Long.MAX_VALUE : index);
     }
 
     boolean isPrefix() {
@@ -68,6 +85,6 @@ record Query(
         BiFunction<View, Long, T> measured = (view, deleted) -> reader.apply(view, measure.apply(view, deleted));
         return Objects.requireNonNull(group.read(store -> watched == null
                 ? store.view(view -> measured.apply(view, 0L))
-                : store.view(watched, isPrefix(), measured)));
+                : store.view(watched, isPrefix(), seen, measured)));
     }
 }

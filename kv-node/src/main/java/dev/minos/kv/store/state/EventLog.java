@@ -95,14 +95,18 @@ public final class EventLog {
     }
 
     /**
-     * An index that is at least that of the last deletion of a key, or of any key with a prefix, and never decreases. It
-     * may be that of the entry that is being applied. The first call reads the whole log.
+     * An index that is at least that of the last deletion of a key, or of any key with a prefix. It may be that of the
+     * entry that is being applied. The first call reads the whole log.
      *
+     * <p>Replicas remember deletions from different indexes on, so they agree only on an index that is at least
+     * {@link #forgottenUpTo}, which grows with any writes. A caller that has an earlier index needs no more than that one.
+     *
+     * @param seen the caller's index, above which only a possible deletion raises the result; with
+     *     {@link Long#MAX_VALUE}, the result never decreases and is equal on all replicas
      * @param applying held while an entry is applied
      */
-    public long lastDeletion(byte[] key, boolean isPrefix, Lock applying) {
-        // The floor is read last: what is forgotten meanwhile may be missing from the rest.
-        return Math.max(deletions(applying).last(key, isPrefix), forgottenUpTo);
+    public long lastDeletion(byte[] key, boolean isPrefix, long seen, Lock applying) {
+        return Math.max(deletions(applying).last(key, isPrefix), Math.min(seen, forgottenUpTo));
     }
 
     private synchronized Deletions deletions(Lock applying) {
@@ -121,6 +125,8 @@ public final class EventLog {
             } catch (RocksDBException e) {
                 throw new StoreException("reading changes failed", e);
             }
+            // The floor is read last: what was forgotten meanwhile may be missing from the scan.
+            Objects.requireNonNull(deletions).addUnknown(forgottenUpTo);
             areDeletionsLoaded = true;
         }
         return Objects.requireNonNull(deletions);
