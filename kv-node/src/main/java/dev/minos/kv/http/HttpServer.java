@@ -201,7 +201,7 @@ public final class HttpServer implements AutoCloseable {
         } else if (here.isEmpty() && Route.isConsul(exchange)) {
             // Not 404, which clients of Consul take for an empty result.
             String message = target.path() + " is not supported: of Consul's API, Minos serves /v1/kv/, /v1/txn,"
-                    + " /v1/session/, /v1/status/ and /v1/agent/self";
+                    + " /v1/session/, /v1/status/, /v1/agent/self and /v1/catalog/services";
             Replies.bad(exchange, new BadRequestException(501, message));
         } else if (here.isEmpty()) {
             Replies.sendError(exchange, 404, "no_such_path", "no such path: " + target.path(), true);

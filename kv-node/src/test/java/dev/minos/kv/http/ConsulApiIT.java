@@ -321,9 +321,20 @@ final class ConsulApiIT {
         }
     }
 
+    /** Spring Cloud Consul lists the services for its health, and watches that list. */
+    @Test
+    void theCatalogHasNoServices() throws Exception {
+        HttpResponse<String> services = get("catalog/services");
+        assertEquals(200, services.statusCode());
+        assertEquals(JSON.createObjectNode(), JSON.readTree(services.body()));
+        long began = System.nanoTime();
+        assertEquals(index(services), index("catalog/services?wait=50ms&index=" + index(services)));
+        assertTrue(System.nanoTime() - began >= 50_000_000, "the query must block");
+    }
+
     @Test
     void whatIsNotSupportedIsRefused() throws Exception {
-        assertEquals(501, get("catalog/services").statusCode());
+        assertEquals(501, get("catalog/nodes").statusCode());
         assertEquals(405, send("POST", "kv/refused", "1").statusCode());
         assertEquals(500, send("PUT", "kv/refused?dc=other", "1").statusCode());
         assertEquals(400, send("PUT", "kv/refused?cas=x", "1").statusCode());

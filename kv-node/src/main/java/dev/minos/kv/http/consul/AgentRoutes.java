@@ -3,6 +3,8 @@ package dev.minos.kv.http.consul;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.minos.kv.cluster.BuildVersion;
+import dev.minos.kv.http.request.Target;
+import dev.minos.kv.http.response.ReadQueue;
 import dev.minos.kv.raft.NodeStatus;
 import dev.minos.kv.raft.RaftNode;
 import io.undertow.server.HttpServerExchange;
@@ -13,7 +15,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** What clients ask when they connect. Members have their Raft addresses, as in Consul; those of group 0 count. */
-record AgentRoutes(RaftNode raft) {
+record AgentRoutes(RaftNode raft, Queries queries) {
     /** The release of Consul whose API this follows; clients choose features by it. */
     private static final String VERSION = "1.7.3";
 
@@ -27,6 +29,18 @@ record AgentRoutes(RaftNode raft) {
                 raft.groups().get(0).members().stream()
                         .map(NodeStatus.Member::raft)
                         .toList());
+    }
+
+    /** The catalog is always empty. Spring Cloud Consul reads it for its health, and waits for its changes. */
+    void services(HttpServerExchange exchange, Target target) {
+        Query empty = new Query(
+                raft.groups().get(0),
+                null,
+                null,
+                () -> ReadQueue.NONE,
+                (view, deleted) -> new Query.Measure(1, 0),
+                view -> Answers.json(200, Map.of()));
+        queries.answer(exchange, target, empty);
     }
 
     void self(HttpServerExchange exchange) {

@@ -26,7 +26,7 @@ public final class ConsulApi implements AutoCloseable {
         KvRoutes keys = new KvRoutes(queries, writes, replies.limits(), clock);
         TxnRoute txns = new TxnRoute(raft, queries, writes, replies.limits(), clock);
         SessionRoutes sessions = new SessionRoutes(raft, queries, writes, clock);
-        AgentRoutes agent = new AgentRoutes(raft);
+        AgentRoutes agent = new AgentRoutes(raft, queries);
         add(Access.READ, "GET", Route.CONSUL_KEY, (e, target, body) -> keys.get(e, target));
         add(Access.WRITE, "PUT", Route.CONSUL_KEY, keys::put);
         add(Access.WRITE, "DELETE", Route.CONSUL_KEY, (e, target, body) -> keys.delete(e, target));
@@ -38,6 +38,7 @@ public final class ConsulApi implements AutoCloseable {
         add(Access.READ, "GET", "/v1/session/info/{id}", (e, target, body) -> sessions.info(e, target));
         add(Access.READ, "GET", "/v1/session/node/{node}", (e, target, body) -> sessions.ofNode(e, target));
         add(Access.READ, "GET", "/v1/session/list", (e, target, body) -> sessions.list(e, target));
+        add(Access.READ, "GET", "/v1/catalog/services", (e, target, body) -> agent.services(e, target));
         add(Access.ANY_TOKEN, "GET", "/v1/status/leader", (e, target, body) -> agent.leader(e));
         add(Access.ANY_TOKEN, "GET", "/v1/status/peers", (e, target, body) -> agent.peers(e));
         add(Access.ANY_TOKEN, "GET", "/v1/agent/self", (e, target, body) -> agent.self(e));
