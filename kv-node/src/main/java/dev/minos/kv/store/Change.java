@@ -41,4 +41,12 @@ public record Change(
     public static Change delete(byte[] key) {
         return new Change(key, null, NEVER);
     }
+
+    /** Returns the oldest log format that can express this change. */
+    int format() {
+        if (attributes != null) {
+            return 3;
+        }
+        return lease == NO_LEASE ? 1 : 2;
+    }
 }

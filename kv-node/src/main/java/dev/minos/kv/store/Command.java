@@ -1,5 +1,6 @@
 package dev.minos.kv.store;
 
+import dev.minos.kv.store.consul.Operation;
 import dev.minos.kv.store.consul.Request;
 import dev.minos.kv.store.txn.Transaction;
 import java.util.List;
@@ -7,8 +8,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The operation of a log entry on the store. The bytes of a command are what the log holds: see {@link CommandCodec}.
+ * What differs between the kinds has no default, here or in {@link CommandVisitor}, so the compiler asks for each part of a
+ * new kind.
  */
 public sealed interface Command {
+    /** Returns the oldest log format that can express this command. It is proposed only once every member reads that. */
+    int format();
+
+    /**
+     * Returns the keys and prefixes that this command names, which a token must cover. The keys of a lease are not among
+     * them. A command that only a node may propose names the empty prefix.
+     */
+    List<byte[]> keys();
+
+    /** Returns whether this command may share a log entry with others, if entries may have this format. */
+    boolean mayShareEntry(int logFormat);
+
+    <R, X extends Exception> R accept(CommandVisitor<R, X> visitor) throws X;
+
     /** Where it is not null, the command takes effect once however often it is sent. */
     default @Nullable Session session() {
         return null;
@@ -31,6 +48,26 @@ public sealed interface Command {
                 throw new IllegalArgumentException("a write without changes");
             }
         }
+
+        @Override
+        public int format() {
+            return changes.stream().mapToInt(Change::format).max().orElseThrow();
+        }
+
+        @Override
+        public List<byte[]> keys() {
+            return changes.stream().map(Change::key).toList();
+        }
+
+        @Override
+        public boolean mayShareEntry(int logFormat) {
+            return true;
+        }
+
+        @Override
+        public <R, X extends Exception> R accept(CommandVisitor<R, X> visitor) throws X {
+            return visitor.write(this);
+        }
     }
 
     /**
@@ -41,6 +78,26 @@ public sealed interface Command {
         public Together {
             writes = List.copyOf(writes);
         }
+
+        @Override
+        public int format() {
+            return writes.stream().mapToInt(Write::format).max().orElse(1);
+        }
+
+        @Override
+        public List<byte[]> keys() {
+            return List.of(new byte[0]);
+        }
+
+        @Override
+        public boolean mayShareEntry(int logFormat) {
+            return false;
+        }
+
+        @Override
+        public <R, X extends Exception> R accept(CommandVisitor<R, X> visitor) throws X {
+            return visitor.together(this);
+        }
     }
 
     /**
@@ -48,8 +105,30 @@ public sealed interface Command {
      * to compare or read it, or have the same client.
      */
     record Shared(List<Command> commands) implements Command {
+        private static final int FORMAT = 4;
+
         public Shared {
             commands = List.copyOf(commands);
+        }
+
+        @Override
+        public int format() {
+            return FORMAT;
+        }
+
+        @Override
+        public List<byte[]> keys() {
+            return List.of(new byte[0]);
+        }
+
+        @Override
+        public boolean mayShareEntry(int logFormat) {
+            return false;
+        }
+
+        @Override
+        public <R, X extends Exception> R accept(CommandVisitor<R, X> visitor) throws X {
+            return visitor.shared(this);
         }
     }
 
@@ -61,10 +140,50 @@ public sealed interface Command {
     record Txn(
             Transaction transaction,
             int maxValueBytes,
-            @Nullable Session session) implements Command {}
+            @Nullable Session session) implements Command {
+        @Override
+        public int format() {
+            return transaction.changes().stream().mapToInt(Change::format).reduce(2, Math::max);
+        }
+
+        @Override
+        public List<byte[]> keys() {
+            return transaction.keys();
+        }
+
+        @Override
+        public boolean mayShareEntry(int logFormat) {
+            return logFormat >= Shared.FORMAT;
+        }
+
+        @Override
+        public <R, X extends Exception> R accept(CommandVisitor<R, X> visitor) throws X {
+            return visitor.txn(this);
+        }
+    }
 
     /** Removes every key that begins with a prefix. */
-    record DeletePrefix(byte[] prefix, @Nullable Session session) implements Command {}
+    record DeletePrefix(byte[] prefix, @Nullable Session session) implements Command {
+        @Override
+        public int format() {
+            return 2;
+        }
+
+        @Override
+        public List<byte[]> keys() {
+            return List.of(prefix);
+        }
+
+        @Override
+        public boolean mayShareEntry(int logFormat) {
+            return false;
+        }
+
+        @Override
+        public <R, X extends Exception> R accept(CommandVisitor<R, X> visitor) throws X {
+            return visitor.deletePrefix(this);
+        }
+    }
 
     /**
      * Creates a lease. Its id is {@link LeaseState#id(long, int, int)} of the command's log index.
@@ -78,29 +197,223 @@ public sealed interface Command {
             String owner,
             int group,
             int groups,
-            @Nullable Session session) implements Command {}
+            @Nullable Session session) implements Command {
+        @Override
+        public int format() {
+            return 2;
+        }
+
+        @Override
+        public List<byte[]> keys() {
+            return List.of();
+        }
+
+        @Override
+        public boolean mayShareEntry(int logFormat) {
+            return false;
+        }
+
+        @Override
+        public <R, X extends Exception> R accept(CommandVisitor<R, X> visitor) throws X {
+            return visitor.grantLease(this);
+        }
+    }
 
     /** Lets a lease last for its time to live from now on, if it still exists. */
-    record KeepAlive(long lease, long nowMillis) implements Command {}
+    record KeepAlive(long lease, long nowMillis) implements Command {
+        @Override
+        public int format() {
+            return 2;
+        }
+
+        @Override
+        public List<byte[]> keys() {
+            return List.of();
+        }
+
+        @Override
+        public boolean mayShareEntry(int logFormat) {
+            return logFormat >= Shared.FORMAT;
+        }
+
+        @Override
+        public <R, X extends Exception> R accept(CommandVisitor<R, X> visitor) throws X {
+            return visitor.keepAlive(this);
+        }
+    }
 
     /** A keep-alive by a new leader, on behalf of a holder that may have been unable to reach one. */
-    record Grace(long lease, long fromMillis) implements Command {}
+    record Grace(long lease, long fromMillis) implements Command {
+        @Override
+        public int format() {
+            return 2;
+        }
+
+        @Override
+        public List<byte[]> keys() {
+            return List.of(new byte[0]);
+        }
+
+        @Override
+        public boolean mayShareEntry(int logFormat) {
+            return false;
+        }
+
+        @Override
+        public <R, X extends Exception> R accept(CommandVisitor<R, X> visitor) throws X {
+            return visitor.grace(this);
+        }
+    }
 
     /** Removes a lease and the keys that are attached to it. */
-    record RevokeLease(long lease, @Nullable Session session) implements Command {}
+    record RevokeLease(long lease, @Nullable Session session) implements Command {
+        @Override
+        public int format() {
+            return 2;
+        }
+
+        @Override
+        public List<byte[]> keys() {
+            return List.of();
+        }
+
+        @Override
+        public boolean mayShareEntry(int logFormat) {
+            return false;
+        }
+
+        @Override
+        public <R, X extends Exception> R accept(CommandVisitor<R, X> visitor) throws X {
+            return visitor.revokeLease(this);
+        }
+    }
 
     /** A write of Consul's API. */
-    record Consul(Request request) implements Command {}
+    record Consul(Request request) implements Command {
+        /** Returns the operations of a transaction, and none for a request about a session. */
+        public List<Operation> operations() {
+            return request instanceof Request.Transact transaction ? transaction.operations() : List.of();
+        }
+
+        /** Returns the operation of a plain put or delete, and null for any other request. */
+        public @Nullable Operation unconditional() {
+            if (operations().size() != 1) {
+                return null;
+            }
+            Operation only = operations().get(0);
+            return only.verb() == Operation.Verb.SET || only.verb() == Operation.Verb.DELETE ? only : null;
+        }
+
+        @Override
+        public int format() {
+            return 3;
+        }
+
+        @Override
+        public List<byte[]> keys() {
+            return operations().stream().map(Operation::key).toList();
+        }
+
+        @Override
+        public boolean mayShareEntry(int logFormat) {
+            return request instanceof Request.Renew ? logFormat >= Shared.FORMAT : unconditional() != null;
+        }
+
+        @Override
+        public <R, X extends Exception> R accept(CommandVisitor<R, X> visitor) throws X {
+            return visitor.consul(this);
+        }
+    }
 
     /** Sets the most that keys, values and leases may take together from here on; 0 for no limit. */
-    record SetQuota(long bytes) implements Command {}
+    record SetQuota(long bytes) implements Command {
+        @Override
+        public int format() {
+            return 2;
+        }
+
+        @Override
+        public List<byte[]> keys() {
+            return List.of(new byte[0]);
+        }
+
+        @Override
+        public boolean mayShareEntry(int logFormat) {
+            return false;
+        }
+
+        @Override
+        public <R, X extends Exception> R accept(CommandVisitor<R, X> visitor) throws X {
+            return visitor.setQuota(this);
+        }
+    }
 
     /** Removes keys and leases that have expired at this time, about 1,000 keys of each kind at most. */
-    record Expire(long nowMillis) implements Command {}
+    record Expire(long nowMillis) implements Command {
+        @Override
+        public int format() {
+            return 1;
+        }
+
+        @Override
+        public List<byte[]> keys() {
+            return List.of(new byte[0]);
+        }
+
+        @Override
+        public boolean mayShareEntry(int logFormat) {
+            return false;
+        }
+
+        @Override
+        public <R, X extends Exception> R accept(CommandVisitor<R, X> visitor) throws X {
+            return visitor.expire(this);
+        }
+    }
 
     /** Records a fact about the cluster, for {@link Store#meta}. The first value for a name stays. */
-    record SetMeta(String name, byte[] value) implements Command {}
+    record SetMeta(String name, byte[] value) implements Command {
+        @Override
+        public int format() {
+            return 2;
+        }
+
+        @Override
+        public List<byte[]> keys() {
+            return List.of(new byte[0]);
+        }
+
+        @Override
+        public boolean mayShareEntry(int logFormat) {
+            return false;
+        }
+
+        @Override
+        public <R, X extends Exception> R accept(CommandVisitor<R, X> visitor) throws X {
+            return visitor.setMeta(this);
+        }
+    }
 
     /** Changes nothing. Once it is applied, everything acknowledged before it was proposed is applied too. */
-    record Barrier() implements Command {}
+    record Barrier() implements Command {
+        @Override
+        public int format() {
+            return 1;
+        }
+
+        @Override
+        public List<byte[]> keys() {
+            return List.of(new byte[0]);
+        }
+
+        @Override
+        public boolean mayShareEntry(int logFormat) {
+            return false;
+        }
+
+        @Override
+        public <R, X extends Exception> R accept(CommandVisitor<R, X> visitor) throws X {
+            return visitor.barrier(this);
+        }
+    }
 }

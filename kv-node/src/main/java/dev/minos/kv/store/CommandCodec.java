@@ -61,32 +61,6 @@ public final class CommandCodec {
         }
     }
 
-    /** The oldest format that can express a command. */
-    public static int formatOf(Command command) {
-        if (command instanceof Command.Shared) {
-            return 4;
-        }
-        if (command instanceof Command.Write write) {
-            int format = 1;
-            for (Change change : write.changes()) {
-                format = Math.max(format, change.attributes() != null ? 3 : change.lease() != Change.NO_LEASE ? 2 : 1);
-            }
-            return format;
-        }
-        if (command instanceof Command.Consul
-                || (command instanceof Command.Txn txn
-                        && txn.transaction().changes().stream().anyMatch(change -> change.attributes() != null))) {
-            return 3;
-        }
-        if (command instanceof Command.Together together) {
-            return together.writes().stream()
-                    .mapToInt(CommandCodec::formatOf)
-                    .max()
-                    .orElse(1);
-        }
-        return command instanceof Command.Expire || command instanceof Command.Barrier ? 1 : 2;
-    }
-
     public static byte[] encode(Command command) {
         return encode(new Timed(command, null));
     }
@@ -96,8 +70,8 @@ public final class CommandCodec {
         LogTime time = entry.time();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
         try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.writeByte(formatOf(command));
-            encode(command, out);
+            out.writeByte(command.format());
+            command.accept(new Encoder(out));
             if (time != null) {
                 writeNotes(entry, out);
                 out.writeByte(TIME_SUFFIX);
@@ -145,50 +119,54 @@ public final class CommandCodec {
         }
     }
 
-    private static void encode(Command command, DataOutputStream out) throws IOException {
-        if (command instanceof Command.Write write) {
+    /** Writes the kind and the fields of a command, and returns the stream. */
+    private record Encoder(DataOutputStream out) implements CommandVisitor<DataOutputStream, IOException> {
+        @Override
+        public DataOutputStream write(Command.Write write) throws IOException {
             out.writeByte(WRITE);
             encodeWrite(write, out);
-        } else if (command instanceof Command.Together together) {
+            return out;
+        }
+
+        @Override
+        public DataOutputStream together(Command.Together together) throws IOException {
             out.writeByte(TOGETHER);
             out.writeInt(together.writes().size());
             for (Command.Write write : together.writes()) {
                 encodeWrite(write, out);
             }
-        } else if (command instanceof Command.Shared shared) {
+            return out;
+        }
+
+        @Override
+        public DataOutputStream shared(Command.Shared shared) throws IOException {
             out.writeByte(SHARED);
             out.writeInt(shared.commands().size());
             for (Command each : shared.commands()) {
                 writeBytes(encode(each), out);
             }
-        } else if (command instanceof Command.Expire expire) {
-            out.writeByte(EXPIRE);
-            out.writeLong(expire.nowMillis());
-        } else if (command instanceof Command.Barrier) {
-            out.writeByte(BARRIER);
-        } else if (command instanceof Command.Consul consul) {
-            out.writeByte(CONSUL);
-            ConsulFields.write(consul.request(), out);
-        } else {
-            encodeFormat2(command, out);
+            return out;
         }
-    }
 
-    private static void encodeFormat2(Command command, DataOutputStream out) throws IOException {
-        if (command instanceof Command.SetMeta meta) {
-            out.writeByte(SET_META);
-            out.writeUTF(meta.name());
-            writeBytes(meta.value(), out);
-        } else if (command instanceof Command.Txn txn) {
+        @Override
+        public DataOutputStream txn(Command.Txn txn) throws IOException {
             out.writeByte(TXN);
             writeTransaction(txn.transaction(), out);
             out.writeInt(txn.maxValueBytes());
             writeSession(txn.session(), out);
-        } else if (command instanceof Command.DeletePrefix delete) {
+            return out;
+        }
+
+        @Override
+        public DataOutputStream deletePrefix(Command.DeletePrefix delete) throws IOException {
             out.writeByte(DELETE_PREFIX);
             writeBytes(delete.prefix(), out);
             writeSession(delete.session(), out);
-        } else if (command instanceof Command.GrantLease grant) {
+            return out;
+        }
+
+        @Override
+        public DataOutputStream grantLease(Command.GrantLease grant) throws IOException {
             out.writeByte(GRANT_LEASE);
             out.writeLong(grant.ttlMillis());
             out.writeLong(grant.nowMillis());
@@ -196,21 +174,66 @@ public final class CommandCodec {
             out.writeInt(grant.group());
             out.writeInt(grant.groups());
             writeSession(grant.session(), out);
-        } else if (command instanceof Command.KeepAlive keepAlive) {
+            return out;
+        }
+
+        @Override
+        public DataOutputStream keepAlive(Command.KeepAlive keepAlive) throws IOException {
             out.writeByte(KEEP_ALIVE);
             out.writeLong(keepAlive.lease());
             out.writeLong(keepAlive.nowMillis());
-        } else if (command instanceof Command.Grace grace) {
+            return out;
+        }
+
+        @Override
+        public DataOutputStream grace(Command.Grace grace) throws IOException {
             // Builds without grace periods ignore the last byte, and so extend the lease to the same deadline.
-            encodeFormat2(new Command.KeepAlive(grace.lease(), grace.fromMillis()), out);
+            keepAlive(new Command.KeepAlive(grace.lease(), grace.fromMillis()));
             out.writeByte(GRACE_SUFFIX);
-        } else if (command instanceof Command.RevokeLease revoke) {
+            return out;
+        }
+
+        @Override
+        public DataOutputStream revokeLease(Command.RevokeLease revoke) throws IOException {
             out.writeByte(REVOKE_LEASE);
             out.writeLong(revoke.lease());
             writeSession(revoke.session(), out);
-        } else {
+            return out;
+        }
+
+        @Override
+        public DataOutputStream consul(Command.Consul consul) throws IOException {
+            out.writeByte(CONSUL);
+            ConsulFields.write(consul.request(), out);
+            return out;
+        }
+
+        @Override
+        public DataOutputStream setQuota(Command.SetQuota quota) throws IOException {
             out.writeByte(SET_QUOTA);
-            out.writeLong(((Command.SetQuota) command).bytes());
+            out.writeLong(quota.bytes());
+            return out;
+        }
+
+        @Override
+        public DataOutputStream expire(Command.Expire expire) throws IOException {
+            out.writeByte(EXPIRE);
+            out.writeLong(expire.nowMillis());
+            return out;
+        }
+
+        @Override
+        public DataOutputStream setMeta(Command.SetMeta meta) throws IOException {
+            out.writeByte(SET_META);
+            out.writeUTF(meta.name());
+            writeBytes(meta.value(), out);
+            return out;
+        }
+
+        @Override
+        public DataOutputStream barrier(Command.Barrier barrier) throws IOException {
+            out.writeByte(BARRIER);
+            return out;
         }
     }
 

@@ -56,12 +56,12 @@ final class LocksTest {
         Command put = put(Change.put(KEY, new byte[] {7}));
         apply(put);
 
-        assertEquals(1, CommandCodec.formatOf(put));
+        assertEquals(1, put.format());
         assertArrayEquals(
                 ByteBuffer.allocate(17).putLong(index).putLong(0).put((byte) 7).array(),
                 store.db().get(Spaces.data(KEY)));
-        assertEquals(3, CommandCodec.formatOf(put(new Change(KEY, KEY, 0, 0, Attributes.ofFlags(1)))));
-        assertEquals(3, CommandCodec.formatOf(new Command.Consul(new Request.Renew(new UUID(1, 2), 0))));
+        assertEquals(3, put(new Change(KEY, KEY, 0, 0, Attributes.ofFlags(1))).format());
+        assertEquals(3, new Command.Consul(new Request.Renew(new UUID(1, 2), 0)).format());
     }
 
     @Test

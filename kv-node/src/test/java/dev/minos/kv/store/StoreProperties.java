@@ -111,7 +111,7 @@ final class StoreProperties {
                 .toList();
         int newest = 0;
         for (var entry = log.poll(); entry != null; entry = log.poll()) {
-            newest = Math.max(newest, CommandCodec.formatOf(entry.getKey()));
+            newest = Math.max(newest, entry.getKey().format());
             entry.getValue().complete(apply(store, entry.getKey()));
         }
         checks.forEach(CompletableFuture::join);

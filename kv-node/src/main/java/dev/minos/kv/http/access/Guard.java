@@ -130,27 +130,27 @@ public final class Guard {
      */
     public static void requireKeys(HttpServerExchange exchange, Command command) {
         Grant grant = exchange.getAttachment(GRANT);
-        if (grant == null || grant.prefixes().isEmpty()) {
-            return;
-        }
-        if (command instanceof Command.Write write) {
-            write.changes().forEach(change -> requireCovered(grant, change.key(), "every key of the batch"));
-        } else if (command instanceof Command.Txn txn) {
-            txn.transaction().keys().forEach(key -> requireCovered(grant, key, "every key of the transaction"));
-        } else if (command instanceof Command.DeletePrefix delete) {
-            requireCovered(grant, delete.prefix(), "this prefix");
-        } else if (command instanceof Command.Consul) {
-            operationsOf(command).forEach(each -> requireCovered(grant, each.key(), "every key of the transaction"));
-        } else if (!(command instanceof Command.GrantLease) && leaseOf(command) == Change.NO_LEASE) {
-            // A kind of command that is not listed here may touch any key.
-            requireCovered(grant, new byte[0], "this request");
+        if (grant != null && !grant.prefixes().isEmpty()) {
+            requireKeys(grant, command);
         }
     }
 
+    static void requireKeys(Grant grant, Command command) {
+        command.keys().forEach(key -> requireCovered(grant, key, keysInWords(command)));
+    }
+
+    private static String keysInWords(Command command) {
+        if (command instanceof Command.Write) {
+            return "every key of the batch";
+        }
+        if (command instanceof Command.Txn || command instanceof Command.Consul) {
+            return "every key of the transaction";
+        }
+        return command instanceof Command.DeletePrefix ? "this prefix" : "this request";
+    }
+
     static List<Operation> operationsOf(Command command) {
-        return command instanceof Command.Consul consul && consul.request() instanceof Request.Transact transaction
-                ? transaction.operations()
-                : List.of();
+        return command instanceof Command.Consul consul ? consul.operations() : List.of();
     }
 
     /** The lease whose keys a command prolongs or deletes, or {@link Change#NO_LEASE}. */

@@ -11,7 +11,6 @@ import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Command;
-import dev.minos.kv.store.CommandCodec;
 import dev.minos.kv.store.LeaseState;
 import dev.minos.kv.store.Result;
 import dev.minos.kv.store.Session;
@@ -87,7 +86,7 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
     public void submit(HttpServerExchange exchange, Admitted write, Consumer<Result> applied) {
         KvGroup group = write.group;
         Command command = write.command;
-        if (!supports(exchange, group, CommandCodec.formatOf(command))) {
+        if (!supports(exchange, group, command.format())) {
             return;
         }
         if (!group.leads() || group.clock().hasFollowedSince(exchange.getAttachment(BEGAN_NANOS))) {
@@ -265,19 +264,15 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
         if (command instanceof Command.Consul) {
             return groupOfOperations(Guard.operationsOf(command));
         }
-        if (command instanceof Command.Write write) {
-            return groupOf(write.changes().stream().map(Change::key).toList());
-        }
-        if (command instanceof Command.Txn txn) {
-            return groupOf(txn.transaction().keys());
-        }
         if (command instanceof Command.DeletePrefix delete) {
             requireTag(delete.prefix(), "deleted");
             return raft.groupOf(delete.prefix());
         }
-        return command instanceof Command.GrantLease grant
-                ? raft.groups().get(grant.group())
-                : groupOfLease(Guard.leaseOf(command));
+        if (command instanceof Command.GrantLease grant) {
+            return raft.groups().get(grant.group());
+        }
+        List<byte[]> keys = command.keys();
+        return keys.isEmpty() ? groupOfLease(Guard.leaseOf(command)) : groupOf(keys);
     }
 
     private void requireTag(byte[] prefix, String action) {

@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 final class SharedEntry {
     private static final int MOST_WRITES = 128;
     private static final int MOST_BYTES = 64 << 10;
-    private static final int SHARED_FORMAT = 4;
 
     private final List<Member> members = new ArrayList<>();
     private final Set<Object> keysAndClients = new HashSet<>();
@@ -39,45 +38,37 @@ final class SharedEntry {
     record Member(Command write, CompletableFuture<Result> answer, List<Object> keysAndClient, long bytes) {
         /** Returns null for a command that is proposed at once and alone in this log format. */
         static @Nullable Member of(Command command, int format) {
+            // A grant waits with the others, although split() gives it an entry of its own.
+            if (!command.mayShareEntry(format) && !(command instanceof Command.GrantLease)) {
+                return null;
+            }
             if (command instanceof Command.Write write) {
                 return naming(write, write.changes(), write.conditions());
             }
-            if (format >= SHARED_FORMAT && command instanceof Command.Txn txn) {
+            if (command instanceof Command.Txn txn) {
                 List<Transaction.Compare> compares = txn.transaction().compares();
-                List<Change> named = new ArrayList<>(txn.transaction().changes());
-                compares.forEach(compare -> named.add(Change.delete(compare.key())));
                 return naming(
                         txn,
-                        named,
+                        txn.transaction().changes(),
                         compares.stream().map(Transaction.Compare::condition).toList());
             }
-            if (format >= SHARED_FORMAT
-                    && (command instanceof Command.KeepAlive
-                            || (command instanceof Command.Consul consul
-                                    && consul.request() instanceof Request.Renew))) {
-                // Unlike a key, a lease shows the earlier changes of its entry.
-                return naming(command, List.of(), List.of());
-            }
-            if (command instanceof Command.GrantLease) {
-                return naming(command, List.of(), List.of());
-            }
             Operation operation = unconditional(command);
-            return operation == null
-                    ? null
-                    : new Member(
-                            command,
-                            new CompletableFuture<>(),
-                            List.of(ByteBuffer.wrap(operation.key())),
-                            (long) operation.key().length + operation.value().length);
+            // A renewal names nothing: unlike a key, a lease shows the earlier changes of its entry.
+            List<Change> changes =
+                    operation == null ? List.of() : List.of(Change.put(operation.key(), operation.value()));
+            return naming(command, changes, List.of());
         }
 
         private static Member naming(Command write, List<Change> changes, List<Condition> conditions) {
             List<Object> keysAndClient = new ArrayList<>();
             long bytes = 0;
+            for (byte[] key : write.keys()) {
+                keysAndClient.add(ByteBuffer.wrap(key));
+                bytes += key.length;
+            }
             for (Change change : changes) {
                 byte[] value = change.value();
-                keysAndClient.add(ByteBuffer.wrap(change.key()));
-                bytes += change.key().length + (value == null ? 0 : value.length);
+                bytes += value == null ? 0 : value.length;
             }
             for (Condition condition : conditions) {
                 bytes += bytes(condition);
@@ -108,13 +99,7 @@ final class SharedEntry {
 
     /** The operation of a plain put or delete of Consul's API; null for any other command. */
     private static @Nullable Operation unconditional(Command command) {
-        if (command instanceof Command.Consul consul
-                && consul.request() instanceof Request.Transact transaction
-                && transaction.operations().size() == 1) {
-            Operation only = transaction.operations().get(0);
-            return only.verb() == Operation.Verb.SET || only.verb() == Operation.Verb.DELETE ? only : null;
-        }
-        return null;
+        return command instanceof Command.Consul consul ? consul.unconditional() : null;
     }
 
     static SharedEntry of(Member only) {

@@ -2,6 +2,7 @@ package dev.minos.kv.store.state;
 
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Command;
+import dev.minos.kv.store.CommandVisitor;
 import dev.minos.kv.store.Condition;
 import dev.minos.kv.store.Event;
 import dev.minos.kv.store.LeaseState;
@@ -49,11 +50,7 @@ public final class Commands {
     public Result apply(long index, Command command, WriteBatch batch) throws RocksDBException {
         refusedBytes = 0;
         isShared = command instanceof Command.Shared;
-        Result result = command instanceof Command.Together together
-                ? each(index, together.writes(), batch)
-                : command instanceof Command.Shared shared
-                        ? each(index, shared.commands(), batch)
-                        : once(new Event.Cursor(index, 0), command, batch);
+        Result result = once(new Event.Cursor(index, 0), command, batch);
         keys.finish(batch);
         sessions.finish(batch);
         receipts.finish(batch);
@@ -82,7 +79,7 @@ public final class Commands {
         if (known != null) {
             return completed(known);
         }
-        Result result = execute(first, command, batch);
+        Result result = command.accept(new Execution(first, batch));
         if (session != null) {
             sessions.remember(session, command, result, batch);
         }
@@ -102,35 +99,92 @@ public final class Commands {
                 : known;
     }
 
-    private Result execute(Event.Cursor first, Command command, WriteBatch batch) throws RocksDBException {
-        long index = first.index();
-        if (command instanceof Command.Write write) {
-            return write(first, write, batch);
-        } else if (command instanceof Command.Txn txn) {
+    /** Applies one command, whose first change stands at {@code first}. */
+    private final class Execution implements CommandVisitor<Result, RocksDBException> {
+        private final Event.Cursor first;
+        private final long index;
+        private final WriteBatch batch;
+
+        Execution(Event.Cursor first, WriteBatch batch) {
+            this.first = first;
+            this.index = first.index();
+            this.batch = batch;
+        }
+
+        @Override
+        public Result write(Command.Write write) throws RocksDBException {
+            return Commands.this.write(first, write, batch);
+        }
+
+        @Override
+        public Result together(Command.Together together) throws RocksDBException {
+            return each(index, together.writes(), batch);
+        }
+
+        @Override
+        public Result shared(Command.Shared shared) throws RocksDBException {
+            return each(index, shared.commands(), batch);
+        }
+
+        @Override
+        public Result txn(Command.Txn txn) throws RocksDBException {
             return transact(first, txn, batch);
-        } else if (command instanceof Command.DeletePrefix delete) {
-            return deletePrefix(index, delete, batch);
-        } else if (command instanceof Command.GrantLease grant) {
+        }
+
+        @Override
+        public Result deletePrefix(Command.DeletePrefix delete) throws RocksDBException {
+            return Commands.this.deletePrefix(index, delete, batch);
+        }
+
+        @Override
+        public Result grantLease(Command.GrantLease grant) throws RocksDBException {
             return grant(index, grant, batch);
-        } else if (command instanceof Command.KeepAlive keepAlive) {
-            return keepAlive(index, keepAlive, batch);
-        } else if (command instanceof Command.Grace grace) {
-            return grace(index, grace, batch);
-        } else if (command instanceof Command.RevokeLease revoke) {
+        }
+
+        @Override
+        public Result keepAlive(Command.KeepAlive keepAlive) throws RocksDBException {
+            return Commands.this.keepAlive(index, keepAlive, batch);
+        }
+
+        @Override
+        public Result grace(Command.Grace grace) throws RocksDBException {
+            return Commands.this.grace(index, grace, batch);
+        }
+
+        @Override
+        public Result revokeLease(Command.RevokeLease revoke) throws RocksDBException {
             return revoke(first, revoke, batch);
-        } else if (command instanceof Command.SetMeta meta) {
-            return setMeta(index, meta, batch);
-        } else if (command instanceof Command.SetQuota limit) {
-            quota.set(limit.bytes());
-        } else if (command instanceof Command.Consul consul) {
+        }
+
+        @Override
+        public Result consul(Command.Consul consul) throws RocksDBException {
             return locks.apply(index, consul.request(), batch);
-        } else if (command instanceof Command.Expire expire) {
+        }
+
+        @Override
+        public Result setQuota(Command.SetQuota limit) throws RocksDBException {
+            quota.set(limit.bytes());
+            return new Result.Done(index, false, false);
+        }
+
+        @Override
+        public Result expire(Command.Expire expire) throws RocksDBException {
             sessions.expire(expire.nowMillis(), batch);
             if (!keys.expire(index, expire.nowMillis(), batch)) {
                 locks.expire(index, expire.nowMillis(), batch);
             }
+            return new Result.Done(index, false, false);
         }
-        return new Result.Done(index, false, false);
+
+        @Override
+        public Result setMeta(Command.SetMeta meta) throws RocksDBException {
+            return Commands.this.setMeta(index, meta, batch);
+        }
+
+        @Override
+        public Result barrier(Command.Barrier barrier) {
+            return new Result.Done(index, false, false);
+        }
     }
 
     private Result write(Event.Cursor first, Command.Write write, WriteBatch batch) throws RocksDBException {

@@ -2,6 +2,7 @@ package dev.minos.kv.store.state;
 
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Command;
+import dev.minos.kv.store.CommandVisitor;
 import dev.minos.kv.store.Condition;
 import dev.minos.kv.store.LeaseState;
 import dev.minos.kv.store.consul.LockSession;
@@ -17,24 +18,90 @@ public record Costs(Heads heads, Leases leases) {
 
     /** Stops counting at {@code limit}. */
     public int of(Command command, int limit) throws RocksDBException {
-        long cost = 1;
-        if (command instanceof Command.Write write) {
-            cost = write.changes().stream().mapToLong(Costs::of).sum()
+        return (int) Math.min(command.accept(new Estimate(limit)), limit);
+    }
+
+    private final class Estimate implements CommandVisitor<Long, RocksDBException> {
+        private final int limit;
+
+        Estimate(int limit) {
+            this.limit = limit;
+        }
+
+        @Override
+        public Long write(Command.Write write) {
+            return write.changes().stream().mapToLong(Costs::of).sum()
                     + write.conditions().stream().mapToLong(Costs::of).sum();
-        } else if (command instanceof Command.Txn txn) {
+        }
+
+        @Override
+        public Long together(Command.Together command) {
+            return 1L;
+        }
+
+        @Override
+        public Long shared(Command.Shared command) {
+            return 1L;
+        }
+
+        @Override
+        public Long txn(Command.Txn txn) {
             Transaction transaction = txn.transaction();
-            cost = transaction.compares().stream()
+            return transaction.compares().stream()
                             .mapToLong(compare -> 1 + of(compare.condition()))
                             .sum()
                     + Math.max(of(transaction.success(), limit), of(transaction.failure(), limit));
-        } else if (command instanceof Command.RevokeLease revoke) {
-            cost += keysOf(revoke.lease());
-        } else if (command instanceof Command.DeletePrefix delete) {
-            cost += ofTree(delete.prefix(), false, limit);
-        } else if (command instanceof Command.Consul consul) {
-            cost += of(consul.request(), limit);
         }
-        return (int) Math.min(cost, limit);
+
+        @Override
+        public Long deletePrefix(Command.DeletePrefix delete) throws RocksDBException {
+            return 1 + ofTree(delete.prefix(), false, limit);
+        }
+
+        @Override
+        public Long grantLease(Command.GrantLease command) {
+            return 1L;
+        }
+
+        @Override
+        public Long keepAlive(Command.KeepAlive command) {
+            return 1L;
+        }
+
+        @Override
+        public Long grace(Command.Grace command) {
+            return 1L;
+        }
+
+        @Override
+        public Long revokeLease(Command.RevokeLease revoke) throws RocksDBException {
+            return 1 + keysOf(revoke.lease());
+        }
+
+        @Override
+        public Long consul(Command.Consul consul) throws RocksDBException {
+            return 1 + of(consul.request(), limit);
+        }
+
+        @Override
+        public Long setQuota(Command.SetQuota command) {
+            return 1L;
+        }
+
+        @Override
+        public Long expire(Command.Expire command) {
+            return 1L;
+        }
+
+        @Override
+        public Long setMeta(Command.SetMeta command) {
+            return 1L;
+        }
+
+        @Override
+        public Long barrier(Command.Barrier command) {
+            return 1L;
+        }
     }
 
     private long keysOf(long id) throws RocksDBException {
