@@ -11,7 +11,6 @@ import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Command;
-import dev.minos.kv.store.CommandCodec;
 import dev.minos.kv.store.LeaseState;
 import dev.minos.kv.store.Result;
 import dev.minos.kv.store.Session;
@@ -50,8 +49,9 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
     private static final HttpString REPEATED = new HttpString("Minos-Repeated");
 
     /** The IETF's draft of the header puts the key in quotes, and most clients do not. */
-    private static final Pattern UUID_KEY =
-            Pattern.compile("(\"?)(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})\\1");
+    private static final Pattern QUOTED = Pattern.compile("\"(.*)\"");
+
+    private static final Pattern UUID_KEY = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private static final AttachmentKey<Long> BEGAN_NANOS = AttachmentKey.create(Long.class);
 
@@ -86,7 +86,7 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
     public void submit(HttpServerExchange exchange, Admitted write, Consumer<Result> applied) {
         KvGroup group = write.group;
         Command command = write.command;
-        if (!supports(exchange, group, CommandCodec.formatOf(command))) {
+        if (!supports(exchange, group, command.format())) {
             return;
         }
         if (!group.leads() || group.clock().hasFollowedSince(exchange.getAttachment(BEGAN_NANOS))) {
@@ -264,19 +264,15 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
         if (command instanceof Command.Consul) {
             return groupOfOperations(Guard.operationsOf(command));
         }
-        if (command instanceof Command.Write write) {
-            return groupOf(write.changes().stream().map(Change::key).toList());
-        }
-        if (command instanceof Command.Txn txn) {
-            return groupOf(txn.transaction().keys());
-        }
         if (command instanceof Command.DeletePrefix delete) {
             requireTag(delete.prefix(), "deleted");
             return raft.groupOf(delete.prefix());
         }
-        return command instanceof Command.GrantLease grant
-                ? raft.groups().get(grant.group())
-                : groupOfLease(Guard.leaseOf(command));
+        if (command instanceof Command.GrantLease grant) {
+            return raft.groups().get(grant.group());
+        }
+        List<byte[]> keys = command.keys();
+        return keys.isEmpty() ? groupOfLease(Guard.leaseOf(command)) : groupOf(keys);
     }
 
     private void requireTag(byte[] prefix, String action) {
@@ -396,8 +392,9 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
         if (header == null) {
             return null;
         }
-        Matcher uuid = UUID_KEY.matcher(header);
-        String key = uuid.matches() ? uuid.group(2).toLowerCase(Locale.ROOT) + ":1" : header;
+        Matcher quoted = QUOTED.matcher(header);
+        String bare = quoted.matches() ? quoted.group(1) : header;
+        String key = UUID_KEY.matcher(bare).matches() ? bare.toLowerCase(Locale.ROOT) + ":1" : bare;
         int colon = key.lastIndexOf(':');
         try {
             Session said = new Session(
