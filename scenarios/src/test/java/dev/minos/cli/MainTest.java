@@ -181,9 +181,6 @@ final class MainTest {
             assertTrue(help.lines().noneMatch(line -> line.matches(" {8}[a-z].*")), help);
             String joined = help.replaceAll("\\s+", " ");
             for (OptionSpec option : command.getCommandSpec().options()) {
-                if (option.usageHelp() || option.versionHelp()) {
-                    continue;
-                }
                 String row = " {2,6}(-\\w, )?(--[\\w-]+, )?" + option.longestName() + "([ =\\[,].*)?";
                 assertEquals(
                         option.hidden() ? 0 : 1,

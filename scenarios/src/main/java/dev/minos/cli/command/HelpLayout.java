@@ -92,7 +92,7 @@ public final class HelpLayout {
 
     private static String options(Help help, List<Group> groups) {
         List<OptionSpec> others = new ArrayList<>(help.commandSpec().options());
-        others.removeIf(option -> option.hidden() || option.usageHelp() || option.versionHelp());
+        others.removeIf(OptionSpec::hidden);
         StringBuilder text = new StringBuilder();
         for (Group group : groups) {
             List<OptionSpec> members = new ArrayList<>();
