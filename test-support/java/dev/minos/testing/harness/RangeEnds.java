@@ -23,7 +23,8 @@ public final class RangeEnds {
             "kind", "Every workload is searched.",
             "clients", "The keys of a group are listed one by one.",
             "mix", "The operations are listed one by one.",
-            "write|add|hold|send", "The main write gets the share that the other operations leave.",
+            "write|add|hold|send|retried-write", "The main write gets the share that the other operations leave.",
+            "held-write", "Without its clients, no write would be repeated across a fault.",
             "watch", "The workload would check nothing without watchers.",
             "exclusion|max-silence", "It demands more than a store promises.",
             "timeout most", "It follows the failover time, since a client that waits longer looks like a stall.");

@@ -205,16 +205,16 @@ final class Running {
                 outcome == Conclusion.EXPECTED && replaying == null,
                 place.carriesMessages() ? "the protocol does not allow" : "no rule of the system file matches");
         Path page = page(suite, directory);
-        if (style.json()) {
-            narration.console().close();
-            String document = ResultsJson.of(suite, seed, directory.path(), page, results);
-            spec.commandLine().getOut().print(new MaskedFiles(place.store().secrets()).json(document));
-            spec.commandLine().getOut().flush();
-        }
         if (replaying == null) {
             text.end(results, begun, out);
         } else {
             replaying.conclude(begun, outcome, narration);
+        }
+        // The document comes last, for a program that reads both streams as one.
+        if (style.json()) {
+            String document = ResultsJson.of(suite, seed, directory.path(), page, results);
+            spec.commandLine().getOut().print(new MaskedFiles(place.store().secrets()).json(document));
+            spec.commandLine().getOut().flush();
         }
         return page;
     }

@@ -263,10 +263,10 @@ public final class SearchCommand implements Callable<Integer> {
             Path page = directory.writePage();
             SearchRecord all = directory.all();
             terminal.conclude(own, all, page, known == null ? Path.of("known-findings.yaml") : known);
+            terminal.result(own);
             if (json) {
                 spec.commandLine().getOut().println(directory.masked().json(json(own, all, start, page)));
             }
-            terminal.result(own);
             interruption.exitCode(own.conclusion().exitCode());
             return own.conclusion().exitCode();
         }

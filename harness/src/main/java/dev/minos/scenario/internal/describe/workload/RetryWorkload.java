@@ -12,13 +12,14 @@ import dev.minos.scenario.internal.describe.state.Copy;
 import dev.minos.scenario.internal.describe.state.RetryState;
 import dev.minos.scenario.internal.describe.workload.access.Retries;
 import dev.minos.system.Capability;
+import dev.minos.system.internal.spi.Range;
 import dev.minos.system.internal.spi.TraitNames;
 import dev.minos.yaml.YamlMap;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Writes whose acknowledgements Minos withholds, so that their clients repeat them. {@link RetryClient} says when. */
-public final class RetryWorkload implements WorkloadProvider {
+public final class RetryWorkload implements WorkloadProvider, Range.Declared {
     /** The kinds of write that can be repeated. */
     static final List<String> WRITES = List.of(AppendModel.APPEND, Operation.WRITE, Operation.CAS);
 
@@ -30,6 +31,14 @@ public final class RetryWorkload implements WorkloadProvider {
 
     /** Nothing overwrites a retired key, so the final reads see what a late repetition has done to it. */
     private static final int WRITES_PER_KEY = 12;
+
+    @Override
+    public List<Range> ranges() {
+        return List.of(
+                new Range("keys", 1, 3, 20),
+                new Range(AppendModel.APPEND, 0, 0, 40),
+                new Range(Operation.CAS, 0, 0, 40));
+    }
 
     @Override
     public WorkloadDefinition define(YamlMap settings) {
