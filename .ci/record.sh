@@ -42,7 +42,7 @@ disturbed_strict() { false; }
 
 # It has the exit codes of minos. The testbed can also fail after it has printed a violation, or on a bug of its own.
 disturbed_minos() {
-  [[ $code == [23] ]] && ! grep -aqiP '^\S.*  failed  |(NullPointer|Illegal\w+|Bounds|ClassCast)Exception' "$log"
+  [[ $code == [23] ]] && ! grep -aqiP '^\S.*  failed  |writes? (is )?lost|(NullPointer|Illegal\w+|Bounds|ClassCast)Exception' "$log"
 }
 
 # .ci/stores, if each of its failed runs had no verdict.

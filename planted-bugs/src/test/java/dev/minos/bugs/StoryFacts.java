@@ -100,7 +100,7 @@ final class StoryFacts {
                 || ifIs(
                         text,
                         NODES + " (?:is|are|loses?) (killed|paused|power).*",
-                        line -> step(nanos, "installed", FAULTS.get(line.group(2)), line.group(1)))
+                        line -> step(nanos, "installed", FAULTS.getOrDefault(line.group(2), ""), line.group(1)))
                 || ifIs(
                         text,
                         NODES + " (restart|resume)s?",

@@ -39,6 +39,9 @@ record Cell(WorkloadKind kind, Guarantee claim, Misbehaviour misbehaviour, Exten
         if (is("maelstrom")) {
             return "its verdicts must be Maelstrom's, which the tests of 'minos maelstrom' compare";
         }
+        if (is("retries")) {
+            return "it passes only under faults, which RetriesIT and TableOfClientsIT inject into real stores";
+        }
         boolean isEverywhere = nodes == Extent.ALL && keys == Extent.ALL;
         return switch (misbehaviour) {
             case NONE -> isEverywhere ? null : "it is the same store";
