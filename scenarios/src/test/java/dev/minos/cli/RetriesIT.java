@@ -78,6 +78,17 @@ final class RetriesIT {
     }
 
     @Test
+    @TakesLong
+    void aStoreThatRefusesEveryCopyFails() throws Exception {
+        assumeTrue(Tools.find("redis-server").isPresent(), "redis-server is not installed");
+        String script = SCRIPT.formatted("<").replace("end return 1", "return 1 end return {err='LOADING'}");
+
+        Shell.Said said = minos(SYSTEM.formatted(script), "run retries");
+
+        assertTrue(said.code() == 1 && said.text().contains("another result"), said.text());
+    }
+
+    @Test
     void thePromiseNeedsAWriteThatTheStoreCanRecognize() throws Exception {
         Shell.Said said = minos(SYSTEM.formatted("return 1").replace("{sequence}", "1"), "run retries");
 

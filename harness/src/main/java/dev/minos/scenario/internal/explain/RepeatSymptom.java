@@ -60,6 +60,7 @@ final class RepeatSymptom {
         String response = switch (copy.response()) {
             case Copy.OK -> "acknowledged" + (copy.version() < 0 ? "" : " as version " + copy.version());
             case Copy.UNKNOWN -> "no decision";
+            case Copy.REFUSED -> "refused";
             default -> "a mismatch";
         };
         return new Line(

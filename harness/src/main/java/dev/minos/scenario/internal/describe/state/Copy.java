@@ -1,7 +1,6 @@
 package dev.minos.scenario.internal.describe.state;
 
 import dev.minos.history.History;
-import dev.minos.history.Outcome;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.spi.Sends;
 import java.util.Comparator;
@@ -20,13 +19,16 @@ import java.util.stream.Stream;
  *
  * @param during the index of that operation
  * @param value the value of the write, which no other write has
- * @param response {@link #OK}, {@code mismatch} or {@link #UNKNOWN}
+ * @param response {@link #OK}, {@code mismatch}, {@link #REFUSED} or {@link #UNKNOWN}
  * @param version the version in the response; -1 without one
  */
 public record Copy(
         int during, String value, String node, long sentNanos, long endedNanos, String response, long version) {
     public static final String OK = "ok";
     public static final String UNKNOWN = "unknown";
+
+    /** Every node kept refusing the copies of a decided write, and the store accepted new writes in between. */
+    public static final String REFUSED = "refused";
 
     private static final Pattern TEXT =
             Pattern.compile("(\\S+) sent at (\\S+) ms, (\\w+)(?: with version (\\d+))? at (\\S+) ms from (.+)");
@@ -39,7 +41,11 @@ public record Copy(
         for (Send send : sends) {
             Reply reply = send.reply();
             if (send.sentNanos() >= sinceNanos) {
-                String response = reply.outcome() == Outcome.OK ? OK : reply.decided() ? Reply.MISMATCH : UNKNOWN;
+                String response = switch (reply.outcome()) {
+                    case OK -> OK;
+                    case FAIL -> reply.decided() ? Reply.MISMATCH : REFUSED;
+                    default -> UNKNOWN;
+                };
                 Sends.again(
                         String.format(
                                 Locale.ROOT,

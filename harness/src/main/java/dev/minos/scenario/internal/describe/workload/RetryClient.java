@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 final class RetryClient implements WorkloadClients.Client {
     private static final Duration LONGEST_HOLD = Duration.ofSeconds(6);
 
+    /** No election or flaky network refuses a copy at every node, and accepts the next write, this many times in a row. */
+    private static final int REFUSALS = 10;
+
     private final WorkloadRun run;
     private final ClientSession session;
     private final SplittableRandom random;
@@ -110,7 +113,7 @@ final class RetryClient implements WorkloadClients.Client {
             sendTwiceAtOnce(write);
         }
         if (!write.outcome().decided()) {
-            store.decide(write, 0);
+            store.decide(write);
         }
         if (write.outcome().decided() && (isHeld || random.nextBoolean())) {
             repeat(write, isHeld, begunNanos);
@@ -152,7 +155,26 @@ final class RetryClient implements WorkloadClients.Client {
             record(previous, begunNanos);
             read(previous.request().key());
         }
-        store.decide(write, random.nextInt(run.system().nodes().size()));
+        decideAgain(write);
+    }
+
+    /** Sends a decided write until the store decides it again, or keeps refusing it while it accepts new writes. */
+    private void decideAgain(RepeatedWrite write) {
+        int refusals = 0;
+        while (refusals < REFUSALS) {
+            int sends = write.sends().size();
+            if (store.tryEachNode(write, random.nextInt(run.system().nodes().size()))) {
+                return;
+            }
+            refusals = write.sends().size() == sends && acceptsNewWrite() ? refusals + 1 : 0;
+        }
+        write.countRefusal();
+    }
+
+    private boolean acceptsNewWrite() {
+        Request other = new Request.Write(registers.toWrite(0), value());
+        return rival.record(ClientSession.Invocation.of(other), () -> rivalStore.plain(other), any -> null)
+                .decided();
     }
 
     /** Adds a write's sends to the operation that began at this time. */

@@ -104,6 +104,7 @@ final class ExactlyOncePromiseTest {
         "unknown, 0.5, ''",
         "ok with version 4, 0.5, another-result",
         "mismatch, 0.5, another-result",
+        "refused, 0.5, another-result",
         "mismatch, 2.5, ''"
     })
     void allResponsesButThoseToLateCopiesMustAgree(String second, String sentAt, String expected) throws IOException {

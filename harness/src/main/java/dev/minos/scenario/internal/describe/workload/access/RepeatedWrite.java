@@ -19,7 +19,7 @@ public final class RepeatedWrite {
     private final @Nullable Duration memory;
     private final long begunNanos = System.nanoTime();
     private final List<Send> sends = new CopyOnWriteArrayList<>();
-    private volatile Reply failure = Reply.fail("no request was sent", null);
+    private volatile Send failure = new Send("", begunNanos, begunNanos, Reply.fail("no request was sent", null));
 
     /** @param memory how long the store remembers a write; null if it states no limit */
     RepeatedWrite(Request.Once write, @Nullable Duration memory) {
@@ -47,12 +47,18 @@ public final class RepeatedWrite {
     public Reply send(String node, Function<Request, Reply> connection) {
         long sentNanos = System.nanoTime();
         Reply reply = connection.apply(write);
+        Send send = new Send(Objects.requireNonNullElse(reply.node(), node), sentNanos, System.nanoTime(), reply);
         if (reply.decided() || reply.outcome() == Outcome.INFO) {
-            sends.add(new Send(Objects.requireNonNullElse(reply.node(), node), sentNanos, System.nanoTime(), reply));
+            sends.add(send);
         } else {
-            failure = reply;
+            failure = send;
         }
         return reply;
+    }
+
+    /** Counts the latest definite failure as the store's response to a copy. */
+    public void countRefusal() {
+        sends.add(failure);
     }
 
     public List<Send> sends() {
@@ -64,6 +70,6 @@ public final class RepeatedWrite {
         return sends.stream()
                 .map(Send::reply)
                 .min(Comparator.comparing(reply -> !reply.decided()))
-                .orElse(failure);
+                .orElse(failure.reply());
     }
 }

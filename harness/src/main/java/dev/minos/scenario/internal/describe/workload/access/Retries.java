@@ -67,11 +67,14 @@ public final class Retries {
 
     /** Does what must happen once, under a name that nobody has used. */
     public Reply once(Request write) {
-        return repeats(run, write.f())
-                ? decide(begin(write), 0)
-                : inTurn(
-                        node -> node.send(write),
-                        reply -> reply.decided() || reply.outcome() == Outcome.INFO || run.isStopping());
+        return repeats(run, write.f()) ? decide(begin(write)) : plain(write);
+    }
+
+    /** Sends a write without a name to one node after another, for as long as it has definitely failed. */
+    public Reply plain(Request write) {
+        return inTurn(
+                node -> node.send(write),
+                reply -> reply.decided() || reply.outcome() == Outcome.INFO || run.isStopping());
     }
 
     /** Names the client's next write. A client has one write open at a time, so it takes a new name after an undecided one. */
@@ -126,15 +129,24 @@ public final class Retries {
         return reply;
     }
 
-    /** Sends a write to one node after another, from this one on, until one decides it. Returns the write's outcome. */
-    public Reply decide(RepeatedWrite write, int first) {
-        for (int attempt = first; write.isRemembered(); attempt++) {
-            if (write.send(node(attempt)).decided() || isOver()) {
-                break;
+    /** Sends a write to one node after another, until one decides it. Returns the write's outcome. */
+    public Reply decide(RepeatedWrite write) {
+        boolean hasEnded = false;
+        while (!hasEnded) {
+            hasEnded = tryEachNode(write, 0);
+        }
+        return write.outcome();
+    }
+
+    /** Sends a write to each node once, from this one on. Returns true as soon as one has decided it, or its time is over. */
+    public boolean tryEachNode(RepeatedWrite write, int first) {
+        for (int attempt = first; attempt < first + nodes.size(); attempt++) {
+            if (!write.isRemembered() || write.send(node(attempt)).decided() || isOver()) {
+                return true;
             }
             LockSupport.parkNanos(BETWEEN.toNanos());
         }
-        return write.outcome();
+        return false;
     }
 
     /** Returns whether the clients have been told to stop and their grace period is over. */
