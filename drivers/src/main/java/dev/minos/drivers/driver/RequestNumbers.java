@@ -3,11 +3,14 @@ package dev.minos.drivers.driver;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,6 +42,18 @@ public final class RequestNumbers {
     /** Returns whether a request that uses these placeholders tells the store which write it repeats. */
     public static boolean identify(Predicate<String> uses) {
         return uses.test(REQUEST) || (uses.test(CLIENT) && uses.test(SEQUENCE));
+    }
+
+    /** Returns the names of the writes that can be repeated. A {@code cas} of an absent key is sent as {@code create}. */
+    public static <T> Set<String> repeatable(Map<String, T> writes, BiPredicate<String, T> isRepeatable) {
+        Set<String> names = new HashSet<>(writes.keySet());
+        writes.forEach((name, write) -> {
+            if (!isRepeatable.test(name, write)) {
+                names.remove(name.equals("create") ? "cas" : name);
+            }
+        });
+        names.remove("create");
+        return names;
     }
 
     public static Request plain(Request request) {

@@ -1,12 +1,12 @@
 package dev.minos.drivers.http;
 
 import dev.minos.drivers.driver.HttpExchange;
+import dev.minos.drivers.driver.RequestNumbers;
 import dev.minos.drivers.driver.Template;
 import dev.minos.system.ReadMode;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,14 +82,9 @@ public record HttpApi(@Nullable SSLContext tls, @Nullable Status status, Request
 
         /** Returns the changes that can be repeated. A cas by version would first read the effect of its earlier copy. */
         Set<String> repeatable() {
-            Set<String> names = new HashSet<>(changes.keySet());
-            changes.forEach((name, ask) -> {
-                if (!ask.isRepeatable() || (name.equals("cas") && ask.uses(VersionedCas.VERSION))) {
-                    names.remove(name.equals("create") ? "cas" : name);
-                }
-            });
-            names.remove("create");
-            return names;
+            return RequestNumbers.repeatable(
+                    changes,
+                    (name, ask) -> ask.isRepeatable() && !(name.equals("cas") && ask.uses(VersionedCas.VERSION)));
         }
     }
 }

@@ -131,14 +131,8 @@ record RedisRequests(List<ReadMode> modes, Map<String, Commands> reads, Routing 
 
     /** Returns the writes that can be repeated. A cas under WATCH would first read the effect of its earlier copy. */
     Set<String> repeatable() {
-        Set<String> names = new HashSet<>(others.keySet());
-        others.forEach((name, commands) -> {
-            if (!RequestNumbers.identify(commands::uses) || commands.readsUnderWatch()) {
-                names.remove(name.equals("create") ? "cas" : name);
-            }
-        });
-        names.remove("create");
-        return names;
+        return RequestNumbers.repeatable(
+                others, (name, commands) -> RequestNumbers.identify(commands::uses) && !commands.readsUnderWatch());
     }
 
     /** Null if the file does not describe the request. */
