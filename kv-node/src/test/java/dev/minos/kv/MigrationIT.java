@@ -58,7 +58,7 @@ final class MigrationIT {
             String identity = cluster.clusterId("n1");
             assertFalse(identity.isEmpty());
             assertTrue(Files.readAllLines(cluster.data("n1").resolve("node.properties"))
-                    .contains("format=4"));
+                    .contains("format=5"));
 
             cluster.kill("n1");
             cluster.node("n1").runEmbedded();

@@ -67,13 +67,13 @@ final class RestoreTest {
         assertThrows(InvalidBackupException.class, () -> read(Arrays.copyOf(whole, whole.length + 1)));
     }
 
-    /** The checksum follows from the documented layout of format 4, which earlier releases read. */
+    /** The checksum follows from the documented layout of format 5. */
     @Test
     void anOrdinaryBackupHasNoMarkAndKeepsItsBytes() throws IOException {
         Restore restored = Restore.run(new ByteArrayInputStream(backup()), "b", directory, "n1");
         assertEquals(
                 new Restore(
-                        Instant.EPOCH, 2, "78bfa1fd439953f74cbc2598ebacbf019dd84af086abeeabd1f3621f8d89b2e9", false),
+                        Instant.EPOCH, 2, "aa3453e9e1f657ec11809f067b9183d8ee066304f4def71e8a2a60f7518ed0fa", false),
                 restored);
     }
 

@@ -14,10 +14,12 @@ import dev.minos.kv.fixture.TestNode;
 import dev.minos.testing.TakesLong;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -103,6 +105,9 @@ final class RollingUpgradeIT {
                             "load/g")
                     .map(path -> writers.submit(() -> writeUntil(isDone, cluster, path)))
                     .toList();
+            List<Future<List<String>>> granted = Stream.of("a", "b", "c")
+                    .map(client -> writers.submit(() -> grantUntil(isDone, cluster, client)))
+                    .toList();
             for (String id : cluster.ids()) {
                 cluster.put("before-" + id, id);
                 upgrade(cluster, id);
@@ -120,6 +125,11 @@ final class RollingUpgradeIT {
             for (Future<Integer> each : written) {
                 count += each.get();
             }
+            List<String> leases = new ArrayList<>();
+            for (Future<List<String>> each : granted) {
+                leases.addAll(each.get());
+            }
+            assertEquals(leases.size(), Set.copyOf(leases).size(), "a lease was granted twice");
 
             for (String id : cluster.ids()) {
                 cluster.await(
@@ -170,6 +180,22 @@ final class RollingUpgradeIT {
 
     private static String format(TestCluster cluster, String id) {
         return cluster.status(id).replaceAll("(?s).*\"format\":(\\d+).*", "$1");
+    }
+
+    /** Returns the responses to grants. Each is sent twice, and must name the same lease both times. */
+    private static List<String> grantUntil(AtomicBoolean isDone, TestCluster cluster, String client) {
+        List<String> leases = new ArrayList<>();
+        while (!isDone.get()) {
+            String retry = client + ":" + (leases.size() + 1);
+            String first = cluster.acknowledged("POST", "/lease?ttl=1h", "", "Idempotency-Key", retry)
+                    .body();
+            assertEquals(
+                    first,
+                    cluster.acknowledged("POST", "/lease?ttl=1h", "", "Idempotency-Key", retry)
+                            .body());
+            leases.add(first);
+        }
+        return leases;
     }
 
     /** Returns the number of acknowledged writes, each of a new key. A key in place of a path is written by transactions. */
@@ -306,7 +332,9 @@ final class RollingUpgradeIT {
             cluster.node("n3").runBuild(format1());
             cluster.launch("n3");
             assertEquals(65, cluster.awaitExit("n3"));
-            assertTrue(cluster.log("n3").contains("has format 4, this release knows format 1"), cluster.log("n3"));
+            assertTrue(
+                    cluster.log("n3").contains("has format " + BuildVersion.FORMAT + ", this release knows format 1"),
+                    cluster.log("n3"));
 
             cluster.add("n4").runBuild(format1());
             cluster.join("n4", "n1");

@@ -8,9 +8,9 @@ import java.util.Properties;
 public final class BuildVersion {
     /**
      * Format 2 adds the cluster's identity, transactions and leases; format 3 flags, sessions and locks; format 4 log entries
-     * that transactions and renewals share.
+     * that transactions and renewals share; format 5 entries that grants, revocations and Consul's other writes share.
      */
-    public static final int FORMAT = 4;
+    public static final int FORMAT = 5;
 
     /** Maven's version of the node's jar; "unpackaged" when the classes are not in a jar. */
     public static final String NAME = read();

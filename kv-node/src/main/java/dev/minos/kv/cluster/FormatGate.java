@@ -13,7 +13,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
  * <p>A member confirms its format in its replies to appends. Its directory has that format by then, which older builds
  * refuse, so the confirmation holds while the member is down. A cluster that is being founded does not wait for members
  * that have never replied: if one turns out to run an older build, it is shut out by the {@link Stamp} until it is upgraded.
- * No request needs format 4, so that one always waits for every member.
+ * No request needs a format after 3, so those always wait for every member.
  */
 public final class FormatGate {
     private final ClusterIdentity identity;

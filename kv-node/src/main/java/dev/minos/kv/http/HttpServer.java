@@ -60,6 +60,8 @@ public final class HttpServer implements AutoCloseable {
     /** Large bodies wait for memory and are parsed here, and not on the workers. {@link Heap#REQUESTS} bounds the queue. */
     private static final Executor LARGE_BODIES = ReadThreads.pool("minos-large-requests", 4);
 
+    private static final Executor RENEWALS = ReadThreads.pool("minos-renewals", 2);
+
     private final RequestBatches batches = new RequestBatches(Duration.ofMillis(5));
     private final HttpSettings settings;
     private final Executor executor;
@@ -233,7 +235,8 @@ public final class HttpServer implements AutoCloseable {
                 route.body() || UnusedFields.refusesBody(exchange, route),
                 ClientTimeouts.LONGEST,
                 body -> exchange.dispatch(
-                        batches.executor(exchange.getIoThread()), () -> run(exchange, target, route, body, now)));
+                        Route.isRenewal(exchange) ? RENEWALS : batches.executor(exchange.getIoThread()),
+                        () -> run(exchange, target, route, body, now)));
     }
 
     private void run(HttpServerExchange exchange, Target target, Route route, byte[] body, @Nullable Serving now) {

@@ -48,6 +48,7 @@ public record Capacity(long heapBytes, int descriptors, int cores, int groups) {
         return Math.max(20, Math.min(256, descriptors / 8 / groups));
     }
 
+    /** Renewals get as many of these as there are {@link #forwardedWrites}. */
     public int forwardedReads() {
         return Math.min(512, descriptors / 8 / leaders());
     }

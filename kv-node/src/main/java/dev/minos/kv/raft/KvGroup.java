@@ -16,6 +16,7 @@ import dev.minos.kv.raft.group.MemberCheck;
 import dev.minos.kv.raft.group.PeerAddresses;
 import dev.minos.kv.raft.group.ProgressMonitor;
 import dev.minos.kv.raft.group.Proposal;
+import dev.minos.kv.raft.group.SmallWrites;
 import dev.minos.kv.raft.group.WriteBatcher;
 import dev.minos.kv.raft.read.LeaderLease;
 import dev.minos.kv.raft.read.ReadIndex;
@@ -24,9 +25,9 @@ import dev.minos.kv.raft.transport.Observers;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.CommandCodec;
 import dev.minos.kv.store.Result;
+import dev.minos.kv.store.Sharing;
 import dev.minos.kv.store.Store;
 import dev.minos.kv.store.Synced;
-import dev.minos.kv.store.consul.Request;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -94,7 +95,8 @@ public final class KvGroup {
     private final Confirmations confirmations;
     private final ExecutorService proposals;
     private final WriteBatcher entries;
-    private final WriteBatcher consulEntries;
+    private final WriteBatcher renewals;
+    private final SmallWrites small;
     private final HeavyWrites heavy;
     private final Debounce commits;
     private final AtomicLong callIds = new AtomicLong();
@@ -143,9 +145,11 @@ public final class KvGroup {
                 executor);
         this.proposals = HeavyWrites.thread("minos-proposals-" + number);
         this.heavy = new HeavyWrites(number, machine, settings.writeTimeout());
-        this.entries =
-                new WriteBatcher(this::propose, LONGEST_WAIT, settings.writeTimeout(), proposals, System::nanoTime);
-        this.consulEntries =
+        Duration patience = settings.writeTimeout().dividedBy(2);
+        this.small = new SmallWrites(patience, proposals);
+        this.entries = new WriteBatcher(
+                this::proposeInTurn, LONGEST_WAIT, patience.plus(settings.writeTimeout()), proposals, System::nanoTime);
+        this.renewals =
                 new WriteBatcher(this::propose, LONGEST_WAIT, settings.writeTimeout(), proposals, System::nanoTime);
         this.commits = new Debounce(LULL, () -> index.announceCommit(division));
         this.lease = new LeaderLease(
@@ -172,10 +176,11 @@ public final class KvGroup {
      * that applies the log, so continuations must be brief.
      */
     public CompletableFuture<Result> write(Command command) {
-        WriteBatcher batcher = command instanceof Command.Consul consul && consul.request() instanceof Request.Transact
-                ? consulEntries
-                : entries;
-        return heavy.submit(command, () -> batcher.add(command, identity.format()));
+        int format = identity.format();
+        WriteBatcher batcher = command.isRenewal() ? renewals : entries;
+        return heavy.submit(
+                command,
+                () -> command.sharing(format) == Sharing.NEVER ? propose(command) : batcher.add(command, format));
     }
 
     /**
@@ -187,12 +192,18 @@ public final class KvGroup {
      */
     public CompletableFuture<Result> writeChecked(
             Command command, Runnable check, Predicate<Command> conflicts, Executor executor) {
-        return heavy.submit(command, () -> checked.write(command, check, conflicts, executor));
+        return heavy.submit(
+                command, () -> small.submit(command, () -> checked.write(command, check, conflicts, executor)));
     }
 
     /** Returns the clock of the deadlines in this group's commands. */
     public LogClock clock() {
         return machine.clock();
+    }
+
+    private CompletableFuture<Result> proposeInTurn(Command entry) {
+        long began = System.nanoTime();
+        return small.submit(entry, () -> propose(entry, () -> !clock().hasFollowedSince(began)));
     }
 
     private CompletableFuture<Result> propose(Command command) {

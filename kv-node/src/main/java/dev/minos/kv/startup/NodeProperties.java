@@ -51,7 +51,7 @@ final class NodeProperties {
         Properties properties = DurableFiles.readProperties(file);
         String format = properties.getProperty("format", "?");
         String owner = properties.getProperty("id", "?");
-        if (!List.of("1", "2", "3", FORMAT).contains(format)) {
+        if (!List.of("1", "2", "3", "4", FORMAT).contains(format)) {
             throw new UnusableException("the data directory " + root + " has format " + format
                     + ", and this release supports format " + FORMAT);
         }

@@ -1,5 +1,6 @@
 package dev.minos.kv.store;
 
+import dev.minos.kv.store.consul.LockSession;
 import dev.minos.kv.store.consul.Operation;
 import dev.minos.kv.store.consul.Request;
 import dev.minos.kv.store.txn.Transaction;
@@ -21,14 +22,24 @@ public sealed interface Command {
      */
     List<byte[]> keys();
 
-    /** Returns whether this command may share a log entry with others, if entries may have this format. */
-    boolean mayShareEntry(int logFormat);
+    /** Returns with which others this command may share a log entry, if entries may have this format. */
+    Sharing sharing(int logFormat);
 
     <R, X extends Exception> R accept(CommandVisitor<R, X> visitor) throws X;
 
     /** Where it is not null, the command takes effect once however often it is sent. */
     default @Nullable Session session() {
         return null;
+    }
+
+    /** Returns the lease whose keys this command prolongs or deletes, or {@link Change#NO_LEASE}. */
+    default long lease() {
+        return Change.NO_LEASE;
+    }
+
+    /** Returns whether a client extends its lease or session with this command. */
+    default boolean isRenewal() {
+        return false;
     }
 
     /**
@@ -60,8 +71,8 @@ public sealed interface Command {
         }
 
         @Override
-        public boolean mayShareEntry(int logFormat) {
-            return true;
+        public Sharing sharing(int logFormat) {
+            return Sharing.NAMED_KEYS;
         }
 
         @Override
@@ -90,8 +101,8 @@ public sealed interface Command {
         }
 
         @Override
-        public boolean mayShareEntry(int logFormat) {
-            return false;
+        public Sharing sharing(int logFormat) {
+            return Sharing.NEVER;
         }
 
         @Override
@@ -101,11 +112,10 @@ public sealed interface Command {
     }
 
     /**
-     * As {@link Together}, for writes, transactions, and renewals of leases and sessions. No two name the same key, even
-     * to compare or read it, or have the same client.
+     * As {@link Together}, for commands with the same {@link Sharing}. No two name the same key, even to compare or read it,
+     * end the same lease, or have the same client.
      */
     record Shared(List<Command> commands) implements Command {
-        private static final int FORMAT = 4;
 
         public Shared {
             commands = List.copyOf(commands);
@@ -113,7 +123,7 @@ public sealed interface Command {
 
         @Override
         public int format() {
-            return FORMAT;
+            return commands.stream().anyMatch(command -> command.sharing(4) == Sharing.ALONE) ? 5 : 4;
         }
 
         @Override
@@ -122,8 +132,8 @@ public sealed interface Command {
         }
 
         @Override
-        public boolean mayShareEntry(int logFormat) {
-            return false;
+        public Sharing sharing(int logFormat) {
+            return Sharing.NEVER;
         }
 
         @Override
@@ -152,8 +162,8 @@ public sealed interface Command {
         }
 
         @Override
-        public boolean mayShareEntry(int logFormat) {
-            return logFormat >= Shared.FORMAT;
+        public Sharing sharing(int logFormat) {
+            return Sharing.NAMED_KEYS.since(4, logFormat);
         }
 
         @Override
@@ -175,8 +185,8 @@ public sealed interface Command {
         }
 
         @Override
-        public boolean mayShareEntry(int logFormat) {
-            return false;
+        public Sharing sharing(int logFormat) {
+            return Sharing.ALONE;
         }
 
         @Override
@@ -186,7 +196,7 @@ public sealed interface Command {
     }
 
     /**
-     * Creates a lease. Its id is {@link LeaseState#id(long, int, int)} of the command's log index.
+     * Creates a lease. Its id is {@link LeaseState#id(long, int, int)} of the number in its {@link Result.Granted}.
      *
      * @param nowMillis by the clock of the log
      * @param owner the name of the token that requested it; empty where there are no tokens
@@ -209,8 +219,8 @@ public sealed interface Command {
         }
 
         @Override
-        public boolean mayShareEntry(int logFormat) {
-            return false;
+        public Sharing sharing(int logFormat) {
+            return Sharing.NAMED_KEYS.since(5, logFormat);
         }
 
         @Override
@@ -222,6 +232,11 @@ public sealed interface Command {
     /** Lets a lease last for its time to live from now on, if it still exists. */
     record KeepAlive(long lease, long nowMillis) implements Command {
         @Override
+        public boolean isRenewal() {
+            return true;
+        }
+
+        @Override
         public int format() {
             return 2;
         }
@@ -232,8 +247,8 @@ public sealed interface Command {
         }
 
         @Override
-        public boolean mayShareEntry(int logFormat) {
-            return logFormat >= Shared.FORMAT;
+        public Sharing sharing(int logFormat) {
+            return Sharing.NAMED_KEYS.since(4, logFormat);
         }
 
         @Override
@@ -255,8 +270,8 @@ public sealed interface Command {
         }
 
         @Override
-        public boolean mayShareEntry(int logFormat) {
-            return false;
+        public Sharing sharing(int logFormat) {
+            return Sharing.NEVER;
         }
 
         @Override
@@ -278,8 +293,8 @@ public sealed interface Command {
         }
 
         @Override
-        public boolean mayShareEntry(int logFormat) {
-            return false;
+        public Sharing sharing(int logFormat) {
+            return Sharing.REVOCATIONS.since(5, logFormat);
         }
 
         @Override
@@ -305,6 +320,19 @@ public sealed interface Command {
         }
 
         @Override
+        public long lease() {
+            if (request instanceof Request.Renew renew) {
+                return LockSession.lease(renew.id());
+            }
+            return request instanceof Request.Destroy destroy ? LockSession.lease(destroy.id()) : Change.NO_LEASE;
+        }
+
+        @Override
+        public boolean isRenewal() {
+            return request instanceof Request.Renew;
+        }
+
+        @Override
         public int format() {
             return 3;
         }
@@ -315,8 +343,19 @@ public sealed interface Command {
         }
 
         @Override
-        public boolean mayShareEntry(int logFormat) {
-            return request instanceof Request.Renew ? logFormat >= Shared.FORMAT : unconditional() != null;
+        public Sharing sharing(int logFormat) {
+            if (unconditional() != null) {
+                return Sharing.CONSUL_PUTS;
+            }
+            if (request instanceof Request.Destroy) {
+                return Sharing.SESSION_ENDS.since(5, logFormat);
+            }
+            // The values that a transaction reads stay in memory until its entry is answered.
+            boolean isBounded =
+                    operations().stream().map(Operation::verb).allMatch(verb -> verb.writes() && !verb.isOnTree());
+            return isBounded
+                    ? Sharing.NAMED_KEYS.since(request instanceof Request.Renew ? 4 : 5, logFormat)
+                    : Sharing.ALONE;
         }
 
         @Override
@@ -338,8 +377,8 @@ public sealed interface Command {
         }
 
         @Override
-        public boolean mayShareEntry(int logFormat) {
-            return false;
+        public Sharing sharing(int logFormat) {
+            return Sharing.NEVER;
         }
 
         @Override
@@ -361,8 +400,8 @@ public sealed interface Command {
         }
 
         @Override
-        public boolean mayShareEntry(int logFormat) {
-            return false;
+        public Sharing sharing(int logFormat) {
+            return Sharing.NEVER;
         }
 
         @Override
@@ -384,8 +423,8 @@ public sealed interface Command {
         }
 
         @Override
-        public boolean mayShareEntry(int logFormat) {
-            return false;
+        public Sharing sharing(int logFormat) {
+            return Sharing.NEVER;
         }
 
         @Override
@@ -407,8 +446,8 @@ public sealed interface Command {
         }
 
         @Override
-        public boolean mayShareEntry(int logFormat) {
-            return false;
+        public Sharing sharing(int logFormat) {
+            return Sharing.NEVER;
         }
 
         @Override

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * and stop at what does.
  */
 public final class CommandCodec {
-    private static final int FORMAT = 4;
+    private static final int FORMAT = 5;
     private static final int WRITE = 1;
     private static final int BARRIER = 2;
     private static final int EXPIRE = 3;

@@ -11,8 +11,12 @@ public record LeaseState(long id, long ttlMillis, long expiresMillis, int keys, 
     /** One log entry removes all keys of a lease. Part of the log's meaning: it must not change. */
     public static final int MAX_KEYS = 10_000;
 
-    /** The id of the lease that is granted at a log index: never used twice, and it names its Raft group. */
-    public static long id(long index, int group, int groups) {
-        return index * groups + group;
+    /**
+     * Returns the id of a lease, which is never used twice and names its Raft group.
+     *
+     * @param number the log index of the grant, or one more than the previous lease's number if that is higher
+     */
+    public static long id(long number, int group, int groups) {
+        return number * groups + group;
     }
 }

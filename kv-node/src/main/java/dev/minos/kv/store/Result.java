@@ -59,6 +59,13 @@ public sealed interface Result {
     /** The answer to a {@link Command.Consul}. */
     record Consul(long index, Answer answer) implements Result {}
 
+    /**
+     * A lease was granted.
+     *
+     * @param number see {@link LeaseState#id}
+     */
+    record Granted(long index, long number, boolean repeated) implements Result {}
+
     /** A lease was extended. */
     record KeptAlive(long index, long ttlMillis) implements Result {}
 

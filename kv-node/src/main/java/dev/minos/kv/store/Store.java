@@ -174,6 +174,15 @@ public final class Store implements AutoCloseable {
         }
     }
 
+    /** See {@link Leases#numberAhead}. */
+    public long leaseNumberAhead() {
+        try {
+            return leases.numberAhead();
+        } catch (RocksDBException e) {
+            throw new StoreException("reading a lease failed", e);
+        }
+    }
+
     /**
      * Returns the keys of a lease that pass a filter, in their order, up to the one with which they reach
      * {@code maxBytes}.

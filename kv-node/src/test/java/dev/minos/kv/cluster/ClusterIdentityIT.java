@@ -123,7 +123,7 @@ final class ClusterIdentityIT {
             cluster.await(
                     "n3 to know it without a leader",
                     () -> cluster.clusterId("n3").equals(identity));
-            cluster.await("format 4", () -> cluster.status("n3").contains("\"format\":4"));
+            cluster.await("format 5", () -> cluster.status("n3").contains("\"format\":5"));
         }
     }
 }

@@ -28,6 +28,7 @@ final class NaiveStore {
     Map<String, Value> keys = new TreeMap<>();
     final Map<Long, Lease> leases = new TreeMap<>();
     long quota;
+    private long lastLease;
 
     long used(Map<String, Value> of) {
         return 64L * leases.size()
@@ -63,7 +64,9 @@ final class NaiveStore {
             if (quota != 0 && used(keys) + 64 > quota) {
                 return "QUOTA_EXCEEDED";
             }
-            leases.put(index, new Lease(grant.ttlMillis(), grant.nowMillis() + grant.ttlMillis()));
+            lastLease = Math.max(index, lastLease + 1);
+            leases.put(lastLease, new Lease(grant.ttlMillis(), grant.nowMillis() + grant.ttlMillis()));
+            return "lease " + lastLease;
         } else if (command instanceof Command.KeepAlive alive) {
             Lease lease = leases.computeIfPresent(
                     alive.lease(),

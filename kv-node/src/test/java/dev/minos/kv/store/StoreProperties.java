@@ -76,7 +76,7 @@ final class StoreProperties {
             Map<String, String> watched = new TreeMap<>();
             Map<Command, String> decided = new LinkedHashMap<>();
             index = 1;
-            for (int format : List.of(3, 4)) {
+            for (int format : List.of(3, 4, 5)) {
                 int newest = 0;
                 for (long end = index + COMMANDS; index < end; ) {
                     step(store, watched);
@@ -87,7 +87,7 @@ final class StoreProperties {
                     newest = Math.max(newest, applyConcurrently(store, commands, format, decided));
                     follow(store, first, watched);
                 }
-                assertEquals(format == 4, newest == 4, "whether format 4 was proposed");
+                assertEquals(Math.max(format, 3), Math.max(newest, 3), "the newest format that was proposed");
             }
         } finally {
             FileUtils.deleteFully(directory);
@@ -135,10 +135,12 @@ final class StoreProperties {
     /** A command with few keys, or a retry. */
     private Command sharable(int number, Map<Command, String> decided) {
         Session session = random.nextBoolean() ? new Session(index + "-" + random.nextInt(4), number + 1) : null;
-        return switch (random.nextInt(decided.isEmpty() ? 5 : 7)) {
+        return switch (random.nextInt(decided.isEmpty() ? 7 : 9)) {
             case 0 -> write(key(), session);
             case 1 -> new Command.KeepAlive(lease(), now());
-            case 5, 6 -> pick(List.copyOf(decided.keySet()));
+            case 5 -> new Command.GrantLease(1 + random.nextInt(60), now(), "owner", 0, 1, session);
+            case 6 -> new Command.RevokeLease(lease(), session);
+            case 7, 8 -> pick(List.copyOf(decided.keySet()));
             default ->
                 new Command.Txn(
                         new Transaction(
@@ -235,6 +237,8 @@ final class StoreProperties {
             return rejected.reason().name();
         } else if (result instanceof Result.Deleted deleted) {
             return "deleted " + deleted.keys();
+        } else if (result instanceof Result.Granted granted) {
+            return "lease " + granted.number();
         } else if (result instanceof Result.KeptAlive alive) {
             return "alive " + alive.ttlMillis();
         }

@@ -342,6 +342,18 @@ final class StoreTest {
     }
 
     @Test
+    void forgottenPutsDoNotRaiseTheIndexOfOtherKeys() throws IOException {
+        for (int i = 0; i < 50; i++) {
+            put("k" + i, "v");
+        }
+        store.close();
+        store = Store.open(directory.resolve("store"), LIMITS, memory);
+
+        long deletion = store.view("quiet/".getBytes(UTF_8), true, Long.MAX_VALUE, (view, index) -> index);
+        assertTrue(deletion <= 0, deletion + ", although no key was deleted");
+    }
+
+    @Test
     void aWriteOfASessionHappensOnce() {
         Command write = session("c1", 1, "a", "1");
         assertEquals(new Done(1, false, false), apply(write));

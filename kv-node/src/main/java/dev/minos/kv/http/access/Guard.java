@@ -13,7 +13,6 @@ import dev.minos.kv.store.Command;
 import dev.minos.kv.store.LeaseState;
 import dev.minos.kv.store.consul.LockSession;
 import dev.minos.kv.store.consul.Operation;
-import dev.minos.kv.store.consul.Request;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.AttachmentKey;
 import io.undertow.util.HeaderValues;
@@ -151,20 +150,6 @@ public final class Guard {
 
     static List<Operation> operationsOf(Command command) {
         return command instanceof Command.Consul consul ? consul.operations() : List.of();
-    }
-
-    /** The lease whose keys a command prolongs or deletes, or {@link Change#NO_LEASE}. */
-    static long leaseOf(Command command) {
-        if (command instanceof Command.KeepAlive keepAlive) {
-            return keepAlive.lease();
-        }
-        if (command instanceof Command.Consul consul && consul.request() instanceof Request.Renew renew) {
-            return LockSession.lease(renew.id());
-        }
-        if (command instanceof Command.Consul consul && consul.request() instanceof Request.Destroy destroy) {
-            return LockSession.lease(destroy.id());
-        }
-        return command instanceof Command.RevokeLease revoke ? revoke.lease() : Change.NO_LEASE;
     }
 
     /** The changes of a command, of a transaction those of both branches. Only these attach keys to leases; a lock counts as one. */

@@ -176,13 +176,12 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
      * same effect before and after a concurrent attachment.
      */
     private static CompletableFuture<Result> propose(HttpServerExchange exchange, KvGroup group, Command command) {
-        long lease = Guard.leaseOf(command);
+        long lease = command.lease();
         if (lease == Change.NO_LEASE || !Guard.isLimitedToPrefixes(exchange)) {
             return group.write(command);
         }
         Runnable check = () -> Guard.requireKeysOfLease(exchange, group, lease);
-        if (command instanceof Command.KeepAlive
-                || (command instanceof Command.Consul consul && consul.request() instanceof Request.Renew)) {
+        if (command.isRenewal()) {
             check.run();
             return group.write(command);
         }
@@ -207,7 +206,7 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
     }
 
     private boolean mayUseLeases(HttpServerExchange exchange, KvGroup group, Command command) {
-        long lease = Guard.leaseOf(command);
+        long lease = command.lease();
         if (lease != Change.NO_LEASE) {
             return mayUse(exchange, group, lease);
         }
@@ -236,12 +235,13 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
         if (!Guard.isLimitedToPrefixes(exchange)) {
             return true;
         }
-        long applied = group.appliedIndex();
+        long ahead = LockSession.isSessionLease(id) ? 0 : Objects.requireNonNull(group.read(Store::leaseNumberAhead));
+        long newest = Math.max(group.appliedIndex(), ahead);
         LeaseState lease = group.read(store -> store.lease(id));
         if (lease != null) {
             Guard.requireOwner(exchange, lease);
         } else if (LockSession.ordinaryLease(id)
-                > LeaseState.id(applied, group.number(), raft.groups().size())) {
+                > LeaseState.id(newest, group.number(), raft.groups().size())) {
             Replies.sendError(exchange, 503, "not_ready", "this node does not know lease " + id + " yet", true);
             return false;
         }
@@ -272,7 +272,7 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
             return raft.groups().get(grant.group());
         }
         List<byte[]> keys = command.keys();
-        return keys.isEmpty() ? groupOfLease(Guard.leaseOf(command)) : groupOf(keys);
+        return keys.isEmpty() ? groupOfLease(command.lease()) : groupOf(keys);
     }
 
     private void requireTag(byte[] prefix, String action) {

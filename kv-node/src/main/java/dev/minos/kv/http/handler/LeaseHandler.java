@@ -57,7 +57,9 @@ record LeaseHandler(RaftNode raft, Replies replies, Reads reads, Writes writes) 
                 exchange,
                 writes.admit(exchange, grant),
                 result -> Replies.sendJson(
-                        exchange, 200, terms(LeaseState.id(result.index(), group.number(), groups), ttl)));
+                        exchange,
+                        200,
+                        terms(LeaseState.id(((Result.Granted) result).number(), group.number(), groups), ttl)));
     }
 
     /** An {@code Idempotency-Key} is ignored: a repetition must extend the lease again, or say that it has ended. */

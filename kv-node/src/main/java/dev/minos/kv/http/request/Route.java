@@ -2,6 +2,7 @@ package dev.minos.kv.http.request;
 
 import dev.minos.kv.security.Scope;
 import io.undertow.server.HttpServerExchange;
+import io.undertow.util.Methods;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,13 @@ public record Route(String method, String path, Access access, List<String> para
     /** Whether a request is one of Consul's API, which has all paths under /v1/. */
     public static boolean isConsul(HttpServerExchange exchange) {
         return exchange.getRequestPath().startsWith("/v1/");
+    }
+
+    /** Whether a request renews a lease or a session. It has threads and connections of its own, so that no burst delays it. */
+    public static boolean isRenewal(HttpServerExchange exchange) {
+        String path = exchange.getRequestPath();
+        return exchange.getRequestMethod().equals(Methods.PUT)
+                && (path.startsWith("/lease/") || path.startsWith("/v1/session/renew/"));
     }
 
     /** A HEAD is done like the GET whose body it leaves out (RFC 9110, section 9.3.2). */

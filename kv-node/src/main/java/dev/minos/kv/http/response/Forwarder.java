@@ -71,9 +71,11 @@ public final class Forwarder {
     /** A write that times out on its way is indeterminate, so a burst waits here, where a refusal is still definite. */
     private final int writesAtOnce;
     /** By address, so that writes to a silent leader do not delay those to the next one. */
-    private final Map<String, Budget> writeSlots = new ConcurrentHashMap<>();
+    private final Map<Queue, Budget> writeSlots = new ConcurrentHashMap<>();
 
     private volatile Answered answered = new Answered("", 0);
+
+    private record Queue(String address, boolean isOfRenewals) {}
 
     /** The latest response of a leader. */
     private record Answered(String address, long nanos) {
@@ -89,7 +91,7 @@ public final class Forwarder {
         this.peers = peers;
         this.timeout = timeout;
         this.executor = executor;
-        this.readSlots = new Budget(capacity.forwardedReads(), Heap.PATIENCE);
+        this.readSlots = new Budget(capacity.forwardedReads() - capacity.forwardedWrites(), Heap.PATIENCE);
         this.writesAtOnce = capacity.forwardedWrites();
     }
 
@@ -106,7 +108,9 @@ public final class Forwarder {
     void forward(HttpServerExchange exchange, String leaderAddress, BooleanSupplier isStillLeader) {
         Budget slots = Route.methodOf(exchange).equals("GET")
                 ? readSlots
-                : writeSlots.computeIfAbsent(leaderAddress, address -> new Budget(writesAtOnce, Heap.PATIENCE));
+                : writeSlots.computeIfAbsent(
+                        new Queue(leaderAddress, Route.isRenewal(exchange)),
+                        any -> new Budget(writesAtOnce, Heap.PATIENCE));
         CompletableFuture<Share> turn = slots.take(1, Heap.PATIENCE);
         turn.whenCompleteAsync(
                 (slot, late) -> {

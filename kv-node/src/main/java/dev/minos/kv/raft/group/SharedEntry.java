@@ -6,6 +6,7 @@ import dev.minos.kv.store.Condition;
 import dev.minos.kv.store.Page;
 import dev.minos.kv.store.Result;
 import dev.minos.kv.store.Session;
+import dev.minos.kv.store.Sharing;
 import dev.minos.kv.store.consul.Answer;
 import dev.minos.kv.store.consul.Operation;
 import dev.minos.kv.store.consul.Request;
@@ -15,16 +16,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commands that share a log entry; no two name the same key or have the same client. Puts and deletes of Consul's API share
- * only with each other: they become one of its transactions, so they must have no condition that could fail the others. One
- * thread at a time.
+ * Commands that wait together, and then share log entries as their {@link Sharing} allows. No two name the same key, end the
+ * same lease or have the same client. One thread at a time.
  */
 final class SharedEntry {
     private static final int MOST_WRITES = 128;
@@ -35,37 +36,45 @@ final class SharedEntry {
     private long bytes;
 
     /** A write that waits, and what decides with which others it may share an entry. */
-    record Member(Command write, CompletableFuture<Result> answer, List<Object> keysAndClient, long bytes) {
-        /** Returns null for a command that is proposed at once and alone in this log format. */
-        static @Nullable Member of(Command command, int format) {
-            // A grant waits with the others, although split() gives it an entry of its own.
-            if (!command.mayShareEntry(format) && !(command instanceof Command.GrantLease)) {
-                return null;
-            }
-            if (command instanceof Command.Write write) {
-                return naming(write, write.changes(), write.conditions());
-            }
-            if (command instanceof Command.Txn txn) {
-                List<Transaction.Compare> compares = txn.transaction().compares();
-                return naming(
-                        txn,
-                        txn.transaction().changes(),
-                        compares.stream().map(Transaction.Compare::condition).toList());
-            }
-            Operation operation = unconditional(command);
-            // A renewal names nothing: unlike a key, a lease shows the earlier changes of its entry.
-            List<Change> changes =
-                    operation == null ? List.of() : List.of(Change.put(operation.key(), operation.value()));
-            return naming(command, changes, List.of());
-        }
-
-        private static Member naming(Command write, List<Change> changes, List<Condition> conditions) {
+    record Member(
+            Command write, CompletableFuture<Result> answer, Sharing sharing, List<Object> keysAndClient, long bytes) {
+        static Member of(Command write, Sharing sharing) {
             List<Object> keysAndClient = new ArrayList<>();
-            long bytes = 0;
+            long bytes = valueBytes(write);
             for (byte[] key : write.keys()) {
                 keysAndClient.add(ByteBuffer.wrap(key));
                 bytes += key.length;
             }
+            // A renewal names nothing: unlike a key, a lease shows the earlier renewals of its entry.
+            if (write.lease() != Change.NO_LEASE && !write.isRenewal()) {
+                keysAndClient.add(write.lease());
+            }
+            Session session = write.session();
+            if (session != null) {
+                keysAndClient.add(session.client());
+            }
+            return new Member(write, new CompletableFuture<>(), sharing, keysAndClient, bytes);
+        }
+
+        private static long valueBytes(Command command) {
+            if (command instanceof Command.Write write) {
+                return bytes(write.changes(), write.conditions());
+            }
+            if (command instanceof Command.Txn txn) {
+                List<Transaction.Compare> compares = txn.transaction().compares();
+                return bytes(
+                        txn.transaction().changes(),
+                        compares.stream().map(Transaction.Compare::condition).toList());
+            }
+            return command instanceof Command.Consul consul
+                    ? consul.operations().stream()
+                            .mapToLong(each -> each.value().length)
+                            .sum()
+                    : 0;
+        }
+
+        private static long bytes(List<Change> changes, List<Condition> conditions) {
+            long bytes = 0;
             for (Change change : changes) {
                 byte[] value = change.value();
                 bytes += value == null ? 0 : value.length;
@@ -73,11 +82,7 @@ final class SharedEntry {
             for (Condition condition : conditions) {
                 bytes += bytes(condition);
             }
-            Session session = write.session();
-            if (session != null) {
-                keysAndClient.add(session.client());
-            }
-            return new Member(write, new CompletableFuture<>(), keysAndClient, bytes);
+            return bytes;
         }
 
         private static long bytes(Condition condition) {
@@ -93,13 +98,8 @@ final class SharedEntry {
         }
 
         private Operation operation() {
-            return Objects.requireNonNull(unconditional(write));
+            return ((Command.Consul) write).operations().get(0);
         }
-    }
-
-    /** The operation of a plain put or delete of Consul's API; null for any other command. */
-    private static @Nullable Operation unconditional(Command command) {
-        return command instanceof Command.Consul consul ? consul.unconditional() : null;
     }
 
     static SharedEntry of(Member only) {
@@ -127,22 +127,14 @@ final class SharedEntry {
         return bytes >= MOST_BYTES || members.size() == MOST_WRITES;
     }
 
-    /**
-     * Returns the log entries for these commands. A lease is named after the index of its entry, so each grant needs its
-     * own. Entries that are proposed in a row still share their syncs and messages.
-     */
+    /** Returns the log entries for these commands. Entries that are proposed in a row still share their syncs and messages. */
     List<SharedEntry> split() {
-        SharedEntry others = new SharedEntry();
-        List<SharedEntry> entries = new ArrayList<>(List.of(others));
+        Map<Object, SharedEntry> entries = new LinkedHashMap<>();
         for (Member member : members) {
-            if (member.write instanceof Command.GrantLease) {
-                entries.add(of(member));
-            } else {
-                others.members.add(member);
-            }
+            Object company = member.sharing == Sharing.ALONE ? member.answer : member.sharing;
+            entries.computeIfAbsent(company, any -> new SharedEntry()).members.add(member);
         }
-        entries.removeIf(entry -> entry.members.isEmpty());
-        return entries;
+        return List.copyOf(entries.values());
     }
 
     /** Returns the command of one of the entries that {@link #split} returns. */
@@ -151,7 +143,7 @@ final class SharedEntry {
         if (members.size() == 1) {
             return first;
         }
-        if (first instanceof Command.Consul consul && unconditional(first) != null) {
+        if (first instanceof Command.Consul consul && members.get(0).sharing == Sharing.CONSUL_PUTS) {
             return new Command.Consul(new Request.Transact(
                     members.stream().map(Member::operation).toList(),
                     consul.request().nowMillis()));

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets writes that come at the same time share a log entry, since an entry costs the same whatever it holds. A write that
  * meets no entry under way is proposed at once. Others wait together until that one is answered, until a write comes that
- * does not fit, or until they have waited long enough; so never more than one entry waits. An instance serves
- * either Consul's transactions or all other commands, as a {@link SharedEntry} does. Any thread.
+ * does not fit, or until they have waited long enough; so never more than one entry waits. Any thread.
  *
  * <p>Busy clients write again as soon as they have their response. Proposing the next entry at once would split them into two
  * groups that take turns, so it waits for them, but no longer than the last entry took.
@@ -64,10 +63,7 @@ public final class WriteBatcher {
      * @param format the newest log format that may be proposed
      */
     public CompletableFuture<Result> add(Command write, int format) {
-        Member member = Member.of(write, format);
-        if (member == null) {
-            return proposer.apply(write);
-        }
+        Member member = Member.of(write, write.sharing(format));
         List<SharedEntry> due = new ArrayList<>();
         synchronized (this) {
             if (!waiting.takes(member)) {

@@ -13,7 +13,11 @@ public record LockSession(UUID id, Terms terms) {
     /** Set in the lease ids of sessions, which puts them beyond those that {@code /lease} accepts. */
     private static final long LEASE_BIT = 1L << 62;
 
-    private static final long INDEX_BITS = (1L << 48) - 1;
+    /** Below this bit is the log index of a session's creation, and from it on its position among those of that entry. */
+    private static final int POSITION_SHIFT = 48;
+
+    private static final long INDEX_BITS = (1L << POSITION_SHIFT) - 1;
+    private static final long POSITION_BITS = 0xffL << POSITION_SHIFT;
     private static final long LONGEST_DELAY_MILLIS = 60_000;
     private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
@@ -34,8 +38,8 @@ public record LockSession(UUID id, Terms terms) {
             boolean hasNodeCheck,
             String owner) {}
 
-    public static UUID id(long random, long createIndex) {
-        return new UUID(random, random ^ (LEASE_BIT | createIndex));
+    public static UUID id(long random, long createIndex, int position) {
+        return new UUID(random, random ^ (LEASE_BIT | (long) position << POSITION_SHIFT | createIndex));
     }
 
     /** Null if the text is no UUID. */
@@ -46,7 +50,7 @@ public record LockSession(UUID id, Terms terms) {
     /** For an id that no session can have, a lease that is never granted. */
     public static long lease(UUID id) {
         long lease = id.getMostSignificantBits() ^ id.getLeastSignificantBits();
-        return (lease & ~INDEX_BITS) == LEASE_BIT ? lease : LEASE_BIT;
+        return (lease & ~(POSITION_BITS | INDEX_BITS)) == LEASE_BIT ? lease : LEASE_BIT;
     }
 
     public static boolean isSessionLease(long lease) {
@@ -55,7 +59,7 @@ public record LockSession(UUID id, Terms terms) {
 
     /** The id that an ordinary lease of the same log entry would have. */
     public static long ordinaryLease(long lease) {
-        return lease & ~LEASE_BIT;
+        return isSessionLease(lease) ? lease & INDEX_BITS : lease;
     }
 
     public long createIndex() {

@@ -26,8 +26,12 @@ final class ClientRecord {
 
     private final NavigableMap<Long, Memory> writes = new TreeMap<>();
 
-    /** A write: where it was decided, how, and what it was. */
-    record Memory(long index, Outcome outcome, long checksum, int lifetimes) {
+    /**
+     * A write: where it was decided, how, and what it was.
+     *
+     * @param ahead by how much the number of a granted lease exceeds the index
+     */
+    record Memory(long index, Outcome outcome, long checksum, int lifetimes, long ahead) {
         boolean isOf(long otherChecksum, int otherLifetimes) {
             return checksum == otherChecksum
                     && (lifetimes == otherLifetimes
@@ -40,6 +44,7 @@ final class ClientRecord {
     static ClientRecord decode(byte @Nullable [] stored) {
         ClientRecord record = new ClientRecord();
         Map<Long, Long> notes = new HashMap<>();
+        Map<Long, Long> aheads = new HashMap<>();
         ByteBuffer in = ByteBuffer.wrap(stored == null ? new byte[0] : stored);
         long last = in.hasRemaining() ? in.getLong(in.limit() - ROW_BYTES) : 0;
         while (in.hasRemaining()) {
@@ -49,12 +54,15 @@ final class ClientRecord {
             Outcome outcome = Outcome.values()[in.get()];
             if (sequence < 0) {
                 notes.put(sequence, checksum);
+                aheads.put(sequence, index);
                 continue;
             }
             boolean hasNone = (notes.getOrDefault(WITHOUT_LIFETIMES, 0L) >>> (last - sequence) & 1) == 1;
             long lifetimes =
                     notes.getOrDefault(-sequence, (long) (hasNone ? Session.NO_LIFETIMES : Session.UNKNOWN_LIFETIMES));
-            record.writes.put(sequence, new Memory(index, outcome, checksum, (int) lifetimes));
+            record.writes.put(
+                    sequence,
+                    new Memory(index, outcome, checksum, (int) lifetimes, aheads.getOrDefault(-sequence, 0L)));
         }
         return record;
     }
@@ -67,8 +75,9 @@ final class ClientRecord {
             int lifetimes = write.getValue().lifetimes();
             if (lifetimes == Session.NO_LIFETIMES) {
                 withoutLifetimes |= 1L << (writes.lastKey() - write.getKey());
-            } else if (lifetimes != Session.UNKNOWN_LIFETIMES) {
-                putRow(out, -write.getKey(), 0, lifetimes, 0);
+            } else if (lifetimes != Session.UNKNOWN_LIFETIMES
+                    || write.getValue().ahead() != 0) {
+                putRow(out, -write.getKey(), write.getValue().ahead(), lifetimes, 0);
             }
         }
         if (withoutLifetimes != 0) {

@@ -67,6 +67,8 @@ public final class Commands {
             } else if (command instanceof Command.Txn txn) {
                 ordinal += txn.transaction().success().size()
                         + txn.transaction().failure().size();
+            } else {
+                ordinal = Math.max(ordinal, keys.nextOrdinal(index));
             }
         }
         return new Result.Each(index, results);
@@ -158,7 +160,7 @@ public final class Commands {
 
         @Override
         public Result consul(Command.Consul consul) throws RocksDBException {
-            return locks.apply(index, consul.request(), batch);
+            return locks.apply(first, consul.request(), batch);
         }
 
         @Override
@@ -248,10 +250,11 @@ public final class Commands {
         if (!quota.allows(Quota.LEASE_BYTES)) {
             return new Result.Rejected(index, Reason.QUOTA_EXCEEDED, false);
         }
-        long id = LeaseState.id(index, grant.group(), grant.groups());
+        long number = leases.nextNumber(index, batch);
+        long id = LeaseState.id(number, grant.group(), grant.groups());
         leases.grant(
                 new LeaseState(id, grant.ttlMillis(), grant.nowMillis() + grant.ttlMillis(), 0, grant.owner()), batch);
-        return new Result.Done(index, false, false);
+        return new Result.Granted(index, number, false);
     }
 
     private Result keepAlive(long index, Command.KeepAlive keepAlive, WriteBatch batch) throws RocksDBException {

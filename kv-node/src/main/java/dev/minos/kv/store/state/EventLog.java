@@ -37,8 +37,14 @@ public final class EventLog {
     private boolean changed;
 
     private volatile long forgottenUpTo = -1;
+
+    /** No deletion that is forgotten has a higher index. */
+    private volatile long forgottenDeletion = -1;
+
     /** No event has a higher index. */
     private volatile long newest;
+
+    private int newestOrdinal;
     /** Null until it is first asked for, so that a node whose clients do not use Consul's API does not pay for it. */
     private volatile @Nullable Deletions deletions;
 
@@ -56,6 +62,8 @@ public final class EventLog {
             events = in.getLong();
             bytes = in.getLong();
             forgottenUpTo = in.getLong();
+            // Builds up to 0.9.0 and a restore do not record it.
+            forgottenDeletion = in.hasRemaining() ? in.getLong() : forgottenUpTo;
         }
     }
 
@@ -75,11 +83,16 @@ public final class EventLog {
     private void append(Event event, byte[] record, WriteBatch batch) throws RocksDBException {
         changed = true;
         newest = event.cursor().index();
+        newestOrdinal = event.cursor().ordinal();
         recent.changed(event.key());
         noteDeletion(event.cursor(), record);
         batch.put(key(event.cursor()), record);
         events++;
         bytes += record.length;
+    }
+
+    int nextOrdinal(long index) {
+        return newest == index ? newestOrdinal + 1 : 0;
     }
 
     private void noteDeletion(Event.Cursor cursor, byte[] record) {
@@ -99,14 +112,14 @@ public final class EventLog {
      * entry that is being applied. The first call reads the whole log.
      *
      * <p>Replicas remember deletions from different indexes on, so they agree only on an index that is at least
-     * {@link #forgottenUpTo}, which grows with any writes. A caller that has an earlier index needs no more than that one.
+     * that of the last forgotten deletion of any key. A caller that has an earlier index needs no more than that one.
      *
      * @param seen the caller's index, above which only a possible deletion raises the result; with
      *     {@link Long#MAX_VALUE}, the result never decreases and is equal on all replicas
      * @param applying held while an entry is applied
      */
     public long lastDeletion(byte[] key, boolean isPrefix, long seen, Lock applying) {
-        return Math.max(deletions(applying).last(key, isPrefix), Math.min(seen, forgottenUpTo));
+        return Math.max(deletions(applying).last(key, isPrefix), Math.min(seen, forgottenDeletion));
     }
 
     private synchronized Deletions deletions(Lock applying) {
@@ -126,7 +139,7 @@ public final class EventLog {
                 throw new StoreException("reading changes failed", e);
             }
             // The floor is read last: what was forgotten meanwhile may be missing from the scan.
-            Objects.requireNonNull(deletions).addUnknown(forgottenUpTo);
+            Objects.requireNonNull(deletions).addUnknown(forgottenDeletion);
             areDeletionsLoaded = true;
         }
         return Objects.requireNonNull(deletions);
@@ -157,10 +170,11 @@ public final class EventLog {
         }
         batch.put(
                 STATE,
-                ByteBuffer.allocate(3 * Long.BYTES)
+                ByteBuffer.allocate(4 * Long.BYTES)
                         .putLong(events)
                         .putLong(bytes)
                         .putLong(forgottenUpTo)
+                        .putLong(forgottenDeletion)
                         .array());
     }
 
@@ -173,6 +187,9 @@ public final class EventLog {
                 return false;
             }
             last[0] = index;
+            if (record[0] != Event.Kind.PUT.ordinal()) {
+                forgottenDeletion = index;
+            }
             events--;
             bytes -= record.length;
             return true;

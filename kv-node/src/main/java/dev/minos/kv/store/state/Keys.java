@@ -331,6 +331,11 @@ public final class Keys implements State {
         return one == Change.NEVER || (other != Change.NEVER && other < one) ? other : one;
     }
 
+    /** Returns the first ordinal that no change of this log entry has. */
+    int nextOrdinal(long index) {
+        return events.nextOrdinal(index);
+    }
+
     /** After the commands of one log entry. */
     void finish(WriteBatch batch) throws RocksDBException {
         events.finish(batch);

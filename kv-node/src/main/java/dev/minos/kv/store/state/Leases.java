@@ -17,14 +17,20 @@ import org.rocksdb.WriteBatch;
 
 /** Leases, their keys and their deadlines. The applying thread changes them; any thread reads what is stored. */
 public final class Leases {
+    private static final byte[] NUMBER_AHEAD = {Spaces.META, 'n'};
+
     private final RocksDB db;
     private final Quota quota;
     private final Expiries deadlines;
     /** Changed by the entry that is being applied, whose batch cannot be read back. */
     private final Map<Long, LeaseState> changed = new HashMap<>();
 
-    public Leases(RocksDB db, Quota quota) {
+    /** Of the latest grant. A restart forgets it unless it is ahead of the log, where it still matters. */
+    private long number;
+
+    public Leases(RocksDB db, Quota quota) throws RocksDBException {
         this.db = db;
+        this.number = numberAhead();
         this.quota = quota;
         this.deadlines = new Expiries(db, Spaces.LEASE_EXPIRY);
     }
@@ -54,6 +60,23 @@ public final class Leases {
             return bytes[0] < maxBytes;
         });
         return keys;
+    }
+
+    /** Returns the number of a lease that is granted at this log index. See {@link LeaseState#id}. */
+    long nextNumber(long index, WriteBatch batch) throws RocksDBException {
+        number = Math.max(index, number + 1);
+        if (number > index) {
+            batch.put(
+                    NUMBER_AHEAD,
+                    ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+        }
+        return number;
+    }
+
+    /** Returns the latest number of a lease that was higher than the log index of its grant, or 0. */
+    public long numberAhead() throws RocksDBException {
+        byte[] stored = db.get(NUMBER_AHEAD);
+        return stored == null ? 0 : ByteBuffer.wrap(stored).getLong();
     }
 
     void grant(LeaseState lease, WriteBatch batch) throws RocksDBException {

@@ -33,6 +33,9 @@ public final class Locks {
     private final Expiries delays;
     private final LockDelays running;
 
+    /** The sessions that the entry being applied has created. */
+    private int created;
+
     public Locks(RocksDB db, Keys keys, Leases leases, Quota quota, LockDelays running) {
         this.running = running;
         this.db = db;
@@ -42,13 +45,14 @@ public final class Locks {
         this.delays = new Expiries(db, Spaces.LOCK_DELAY_EXPIRY);
     }
 
-    Result apply(long index, Request request, WriteBatch batch) throws RocksDBException {
+    Result apply(Event.Cursor first, Request request, WriteBatch batch) throws RocksDBException {
+        long index = first.index();
         if (request instanceof Request.Create create) {
             return create(index, create, batch);
         }
         try (View before = new View(db)) {
             if (request instanceof Request.Transact transaction) {
-                return commit(index, new Trial(transaction, before, index), batch);
+                return commit(first, new Trial(transaction, before, index), batch);
             }
             LockSession session = before.session(
                     request instanceof Request.Renew renew ? renew.id() : ((Request.Destroy) request).id());
@@ -57,21 +61,22 @@ public final class Locks {
                 if (request instanceof Request.Renew) {
                     leases.keepAlive(lease, request.nowMillis(), batch);
                 } else {
-                    end(new Event.Cursor(index, 0), lease, request.nowMillis(), Event.Kind.DELETE, batch);
+                    end(first, lease, request.nowMillis(), Event.Kind.DELETE, batch);
                 }
             }
             return new Result.Consul(index, Answer.of(session));
         }
     }
 
-    private Result commit(long index, Trial trial, WriteBatch batch) throws RocksDBException {
+    private Result commit(Event.Cursor first, Trial trial, WriteBatch batch) throws RocksDBException {
+        long index = first.index();
         List<Change> changes = trial.changes();
         Result.Rejected.Reason obstacle =
                 trial.isTooLarge() ? Result.Rejected.Reason.TRANSACTION_TOO_LARGE : keys.obstacle(changes);
         if (obstacle != null) {
             return new Result.Rejected(index, obstacle, false);
         }
-        keys.changeAll(new Event.Cursor(index, 0), changes, batch);
+        keys.changeAll(first, changes, batch);
         for (Change change : changes) {
             if (change.attributes() != null && change.attributes().session() != null) {
                 running.end(change.key());
@@ -84,7 +89,7 @@ public final class Locks {
         if (!quota.allows(Quota.LEASE_BYTES)) {
             return new Result.Rejected(index, Result.Rejected.Reason.QUOTA_EXCEEDED, false);
         }
-        LockSession session = new LockSession(LockSession.id(create.random(), index), create.terms());
+        LockSession session = new LockSession(LockSession.id(create.random(), index, created++), create.terms());
         long lease = LockSession.lease(session.id());
         long expires = create.nowMillis() + create.leaseMillis();
         leases.grant(
@@ -163,6 +168,7 @@ public final class Locks {
 
     /** After the entry's batch has been written. */
     public void written() throws RocksDBException {
+        created = 0;
         delays.written();
     }
 

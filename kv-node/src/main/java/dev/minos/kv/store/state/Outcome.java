@@ -21,6 +21,9 @@ enum Outcome {
         if (result instanceof Result.Done done) {
             return done.existed() ? REPLACED : CREATED;
         }
+        if (result instanceof Result.Granted) {
+            return CREATED;
+        }
         if (result instanceof Result.Transacted txn) {
             return txn.succeeded() ? TXN_SUCCEEDED : TXN_FAILED;
         }

@@ -93,12 +93,18 @@ public final class Sessions {
         ClientRecord.Memory memory = known.get(session.sequence());
         if (memory != null) {
             return memory.isOf(checksum(command), session.lifetimes())
-                    ? memory.outcome().repeatedAt(memory.index())
+                    ? repeated(memory, command)
                     : new Result.BadSequence(index, Result.BadSequence.Problem.REUSED);
         }
         return known.hasForgotten(session.sequence())
                 ? new Result.BadSequence(index, Result.BadSequence.Problem.TOO_OLD)
                 : null;
+    }
+
+    private static Result repeated(ClientRecord.Memory memory, Command command) {
+        return command instanceof Command.GrantLease && memory.outcome() == Outcome.CREATED
+                ? new Result.Granted(memory.index(), memory.index() + memory.ahead(), true)
+                : memory.outcome().repeatedAt(memory.index());
     }
 
     void remember(Session session, Command command, Result result, WriteBatch batch) throws RocksDBException {
@@ -110,9 +116,11 @@ public final class Sessions {
             count++;
         }
         present.add(session.client());
+        long ahead = result instanceof Result.Granted granted ? granted.number() - granted.index() : 0;
         known.put(
                 session.sequence(),
-                new ClientRecord.Memory(result.index(), Outcome.of(result), checksum(command), session.lifetimes()));
+                new ClientRecord.Memory(
+                        result.index(), Outcome.of(result), checksum(command), session.lifetimes(), ahead));
         batch.put(key(session.client()), known.encode());
         batch.put(age(known.latestIndex(), session.client()), new byte[0]);
     }

@@ -158,7 +158,7 @@ public final class View implements Source, AutoCloseable {
         return session != null && session.id().equals(id) ? session : null;
     }
 
-    /** Visits all sessions, the oldest first. */
+    /** Visits all sessions, in an order that all replicas share. */
     public void sessions(Consumer<LockSession> visitor) {
         scan(Spaces.LOCK_SESSION, new byte[0], new byte[0], (lease, record) -> {
             visitor.accept(ConsulFields.session(record));

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.CommandCodec;
+import dev.minos.kv.store.Event;
 import dev.minos.kv.store.Position;
 import dev.minos.kv.store.Result;
 import dev.minos.kv.store.Store;
@@ -28,6 +29,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -129,6 +132,50 @@ final class ConsulBatchingTest {
         assertEndsNext(idle, 1000);
         assertEndsNext(a, 1300);
         assertEndsNext(b, 1400);
+    }
+
+    @Test
+    void sessionsAreCreatedLockedAndDestroyedTogetherFromFormat5() {
+        LockSession.Terms terms = new LockSession.Terms("", "n1", 0, false, "", true, "");
+        List<LockSession> sessions =
+                together(IntStream.range(0, 3).mapToObj(i -> new Request.Create(7, terms, 1000, 0))).stream()
+                        .map(answer -> Objects.requireNonNull(answer.session()))
+                        .toList();
+        assertEquals(3, sessions.stream().map(LockSession::id).distinct().count());
+        sessions.forEach(session -> assertEquals(entries, session.createIndex()));
+
+        long before = entries;
+        together(sessions.stream()
+                        .map(session -> new Request.Transact(
+                                List.of(new Operation(
+                                        Verb.LOCK,
+                                        session.id().toString().getBytes(UTF_8),
+                                        new byte[1],
+                                        0,
+                                        0,
+                                        session.id().toString())),
+                                0)))
+                .forEach(answer -> assertEquals(List.of(), answer.failures()));
+        together(sessions.stream().map(session -> new Request.Destroy(session.id(), 0)));
+
+        sessions.forEach(session -> assertNull(store.lease(LockSession.lease(session.id()))));
+        assertEquals(
+                6,
+                Objects.requireNonNull(store.eventsAfter(Event.Cursor.endOf(before), 100)).stream()
+                        .filter(event -> event.key().length > 30)
+                        .count());
+    }
+
+    /** Returns the answers to requests that wait behind one entry, and must share the next. */
+    private List<Answer> together(Stream<Request> requests) {
+        applyAll();
+        long before = entries;
+        write(Verb.DELETE, "first", 0);
+        var results = requests.map(request -> batcher.add(new Command.Consul(request), 5))
+                .toList();
+        applyAll();
+        assertEquals(before + 2, entries);
+        return results.stream().map(ConsulBatchingTest::answer).toList();
     }
 
     private void assertEndsNext(LockSession session, long millis) {

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A lease is named after the index of its log entry, so grants may wait together but must not share an entry. */
+/** Before format 5, a lease is named after the index of its log entry, so grants wait together but share no entry. */
 final class GrantRoundsTest {
     private static final Duration LONG = Duration.ofMinutes(1);
 

@@ -43,7 +43,8 @@ final class ClientRecordTest {
     }
 
     private static ClientRecord.Memory memory(int sequence) {
-        return new ClientRecord.Memory(sequence, Outcome.values()[0], sequence, LIFETIMES[sequence % LIFETIMES.length]);
+        return new ClientRecord.Memory(
+                sequence, Outcome.values()[0], sequence, LIFETIMES[sequence % LIFETIMES.length], 0);
     }
 
     private static byte[] writes(int count) {
