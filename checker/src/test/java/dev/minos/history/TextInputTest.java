@@ -183,6 +183,17 @@ class TextInputTest extends HistoryFileFixture {
     }
 
     @Test
+    void theNamesOfFieldsHaveALimit() throws IOException {
+        StringBuilder rows = new StringBuilder();
+        for (int row = 0; row < 2_000; row++) {
+            rows.append("{\"f\":\"read\",\"start\":1,\"end\":2,\"x" + row + "\":1}\n");
+        }
+        assertRefused(rows.toString(), 1_022, Limits.TOO_MANY_FIELDS);
+        String padding = ",".repeat(2_000) + "\n";
+        assertEquals(1, read("f,start,end" + padding + "read,1,2" + padding).size());
+    }
+
+    @Test
     void theCellsOfARowHaveALimit() {
         assertRefused(text(Format.CSV, ";".repeat(20_000)), 3, "more cells than the limit");
     }

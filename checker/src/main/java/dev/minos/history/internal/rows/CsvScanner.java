@@ -154,8 +154,8 @@ final class CsvScanner {
     }
 
     private void widen() {
-        if (width >= Limits.FIELDS) {
-            throw new BadInput(line, "a row has more cells than the limit of " + Limits.FIELDS);
+        if (width >= Limits.CELLS) {
+            throw new BadInput(line, "a row has more cells than the limit of " + Limits.CELLS);
         }
         starts = Arrays.copyOf(starts, 2 * width);
         ends = Arrays.copyOf(ends, 2 * width);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 public final class Field {
-    /** A page is small enough that a table with the most names of fields, each in one record, takes 64 MiB. */
+    /** A page is small enough that a table with the most names of fields, each in one record, takes 4 MiB. */
     static final int PAGE_BITS = 10;
 
     static final int PAGE = 1 << PAGE_BITS;

@@ -12,15 +12,19 @@ public final class Limits {
 
     public static final int VALUES = 2_000_000;
     public static final int DEPTH = 500;
-    /** The cells of a row, and the names that the records of a table have. */
-    public static final int FIELDS = 16_384;
+    /** The cells of a row. A spreadsheet may save all of its columns. */
+    public static final int CELLS = 16_384;
+
+    /** The names that the records of a table have. Each name costs passes over all records, also those that lack it. */
+    public static final int FIELDS = 1_024;
 
     /** Converting a number takes quadratic time. */
     public static final int NUMBER_LENGTH = 1000;
 
     public static final String TOO_LONG = "a line or event is longer than the limit of 32 MiB";
     public static final String TOO_MANY_VALUES = "an event has more values than the limit of " + VALUES;
-    public static final String TOO_MANY_FIELDS = "the records have more names of fields than the limit of " + FIELDS;
+    public static final String TOO_MANY_FIELDS = "the records have more names of fields than the limit of " + FIELDS
+            + "; remove those that the check does not need";
     public static final String TOO_DEEP = "values are nested deeper than the limit of " + DEPTH + " levels";
     public static final String NUMBER_TOO_LONG = "a number is longer than the limit of " + NUMBER_LENGTH + " digits";
 
