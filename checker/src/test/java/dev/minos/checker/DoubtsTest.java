@@ -88,7 +88,7 @@ final class DoubtsTest {
             kv       | f,row,value,start,end;put,p,a,1,2;put,q,b,3,4;get,p,a,5,6;get,q,b,7,8;            | fields
             kv       | f,value,start,end;get,(nil),1,2;put,a,3,4;get,a,5,6;                              | unused-results
             kv       | f,value,start,end;put,a,1,2;get,(nil),3,4;                                        | invalid
-            kv       | f,value,start,end;get,b,1,2;put,a,3,4;get,a,5,6;                                  | invalid
+            kv       | f,value,start,end;get,b,1,2;put,a,3,4;get,a,5,6;                                  | unused-results
             kv       | f,value,output,start,end;put,a,,1,2;put,b,a,3,4;del,,b,5,6;get,,,7,8;             | valid
             kv       | f,value,output,start,end;put,a,,1,2;put,b,a,3,4;put,c,a,5,6;get,,c,7,8;           | unused-results
             kv       | f,value,output,start,end;put,a,,1,2;put,b,a,3,4;get,,a,7,8;                       | invalid
@@ -184,7 +184,7 @@ final class DoubtsTest {
             kv       | f,value,output,start,end,outcome;put,1,OK,1,2,ok;cas,1->2,CONFLICT,3,4,ok;get,,2,5,6,ok; | unused-results
             kv       | f,value,start,end,reply;put,1,1,2,;cas,1->2,3,4,CONFLICT;get,2,5,6,;              | fields
             kv       | f,value,start,end,outcome,reply;put,1,1,2,ok,;cas,1->2,3,4,ok,CONFLICT;get,2,5,6,ok,; | fields
-            kv       | f,value,start,end,error;put,1,1,2,;cas,1->2,3,4,CONFLICT;get,2,5,6,;              | valid
+            kv       | f,value,start,end,error;put,1,1,2,;cas,1->2,3,4,CONFLICT;get,2,5,6,;              | failed-operations
             kv       | f,value,output,start,end,outcome;put,1,,1,2,ok;get,,ERR timeout,3,4,ok;get,,1,5,6,ok; | unused-results
             kv       | f,value,output,start,end,outcome;put,apple,,1,2,ok;get,,appl,3,4,ok;              | invalid
             kv       | f,value,start,end;put,True,1,2;put,true,3,4;get,True,5,6;                         | fields

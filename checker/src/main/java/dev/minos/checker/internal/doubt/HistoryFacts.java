@@ -33,6 +33,8 @@ final class HistoryFacts {
     private final BitSet written = new BitSet();
     private final BitSet read = new BitSet();
     private int[] firstWrites = {};
+    private int[] previous = {};
+    private int[] next = {};
 
     HistoryFacts(History history) {
         this.history = history;
@@ -104,6 +106,46 @@ final class HistoryFacts {
             }
         }
         return history.ended(op) < firstWrites[history.key(op) + 1];
+    }
+
+    /** Returns the successful operation of the same key that began last before this one, or -1. */
+    int previous(int op) {
+        link();
+        return previous[op];
+    }
+
+    /** Returns the successful operation of the same key that began first after this successful one, or 0. */
+    int next(int op) {
+        link();
+        return next[op];
+    }
+
+    private void link() {
+        if (previous.length > 0) {
+            return;
+        }
+        previous = new int[history.size()];
+        next = new int[history.size()];
+        int[] latest = new int[history.keys().size() + 1];
+        Arrays.fill(latest, -1);
+        for (int op = 0; op < history.size(); op++) {
+            previous[op] = latest[history.key(op) + 1];
+            if (history.outcome(op) == Outcome.OK) {
+                latest[history.key(op) + 1] = op;
+                if (previous[op] >= 0) {
+                    next[previous[op]] = op;
+                }
+            }
+        }
+    }
+
+    /** Returns the value that the previous success read or wrote, which a register is likely to hold at this operation. */
+    int lastSeen(int op) {
+        int last = previous(op);
+        if (last < 0 || role(last) == Role.DELETE) {
+            return Values.NULL;
+        }
+        return role(last) == Role.QUERY ? history.result(last) : history.argument(last);
     }
 
     boolean isWritten(int value) {

@@ -12,8 +12,10 @@ import dev.minos.history.internal.column.Origin;
 import dev.minos.history.internal.format.FieldRule;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -30,15 +32,15 @@ record KeyReadings(Question question, List<FieldWords> parts) {
     /** Of so many fields, each pair is tried too. */
     private static final int MOST_PAIRED = 4;
 
-    /** Returns the keys with which the history would still test something. */
+    /** Returns the fields, and pairs of them, that may be the key. */
     static List<KeyReadings> of(Question question) {
         ConfiguredModel<?> model = question.model();
         if (model == null || !model.perKey() || question.history.origin().file() == null) {
             return List.of();
         }
         List<FieldWords> fields = new ArrayList<>(FieldWords.ofOperations(question.history));
-        fields.removeIf(field ->
-                isFlag(question.history, field) || !new KeyReadings(question, List.of(field)).testsSomething());
+        fields.removeIf(
+                field -> isFlag(question.history, field) || !new KeyReadings(question, List.of(field)).mayBeKey());
         List<KeyReadings> found = new ArrayList<>();
         if (namesLocks(question)) {
             History history = question.history;
@@ -49,7 +51,7 @@ record KeyReadings(Question question, List<FieldWords> parts) {
         for (int second = 1; second < Math.min(fields.size(), MOST_PAIRED); second++) {
             for (int first = 0; first < second; first++) {
                 KeyReadings pair = new KeyReadings(question, List.of(fields.get(first), fields.get(second)));
-                found.addAll(pair.testsSomething() ? List.of(pair) : List.of());
+                found.addAll(pair.mayBeKey() ? List.of(pair) : List.of());
             }
         }
         return found;
@@ -77,25 +79,31 @@ record KeyReadings(Question question, List<FieldWords> parts) {
         return key;
     }
 
-    /** Returns whether the fields differ, and an update meets a query under one key, or another update if nothing queries. */
-    private boolean testsSomething() {
+    /**
+     * Returns whether the fields may be a key. They differ within a function, unlike a code of success, and they recur, unlike
+     * the id of a request. If some operations lack them, they must recur from an update to a query, if anything queries.
+     */
+    private boolean mayBeKey() {
         History history = question.history;
+        FieldWords field = parts.get(0);
+        Map<Integer, String> firsts = new HashMap<>();
         if (IntStream.range(0, history.size())
-                        .mapToObj(parts.get(0)::at)
-                        .distinct()
-                        .limit(2)
-                        .count()
-                < 2) {
+                .allMatch(op -> firsts.computeIfAbsent(history.function(op), f -> field.at(op))
+                        .equals(field.at(op)))) {
             return false;
         }
-        boolean hasQueries = IntStream.range(0, history.size()).anyMatch(question.facts::isAnsweredQuery);
-        Set<List<Object>> updated = new HashSet<>();
+        boolean countsAny = IntStream.range(0, history.size()).noneMatch(question.facts::isAnsweredQuery)
+                || IntStream.range(0, history.size())
+                        .noneMatch(op -> history.outcome(op) == Outcome.OK
+                                && field.at(op).isEmpty());
+        Set<List<Object>> seen = new HashSet<>();
         for (int op = 0; op < history.size(); op++) {
-            if (question.facts.role(op) != HistoryFacts.Role.QUERY) {
-                if (!updated.add(key(op)) && !hasQueries) {
-                    return true;
-                }
-            } else if (history.outcome(op) == Outcome.OK && updated.contains(key(op))) {
+            boolean isQuery = question.facts.role(op) == HistoryFacts.Role.QUERY;
+            if (isQuery && history.outcome(op) != Outcome.OK) {
+                continue;
+            }
+            boolean recurs = isQuery && !countsAny ? seen.contains(key(op)) : !seen.add(key(op));
+            if (recurs && (isQuery || countsAny)) {
                 return true;
             }
         }

@@ -4,6 +4,7 @@ import dev.minos.checker.CheckResult;
 import dev.minos.checker.Doubt;
 import dev.minos.checker.Validity;
 import dev.minos.checker.internal.doubt.HistoryFacts.Role;
+import dev.minos.checker.internal.model.RegisterModel;
 import dev.minos.checker.internal.normal.FailedCas;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
@@ -12,19 +13,24 @@ import dev.minos.history.internal.convention.Meaning;
 import dev.minos.history.internal.format.FieldRule;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a pass again with the words that the check left out although there is evidence that they are responses. The evidence
- * is that a word says so by its {@linkplain UsualNames usual meaning}, or that it also answers a read of a key that was surely
- * absent while no read returns absence. A word that a write has too is a fault, unless it says nothing but "not found".
+ * is that a word says so by its {@linkplain UsualNames usual meaning}, or that it comes where an absence or a mismatch would,
+ * while the file states none. A word that a write has too is a fault, unless it says nothing but "not found".
  */
 final class UnheardResponses {
     /** An unused field with more different words than this holds no responses. */
     private static final int MOST_WORDS = 64;
+
+    /** An error that stays with its key is evidence once it has come again so many times. */
+    private static final int LEAST_REPEATS = 2;
 
     private static final Pattern PLAIN_ABSENCE = Pattern.compile("(?i)404|(key.)?not.?found");
 
@@ -32,6 +38,8 @@ final class UnheardResponses {
     private final History history;
     private final HistoryFacts facts;
     private @Nullable Boolean readsAbsence;
+    private @Nullable Boolean statesMismatch;
+    private @Nullable BitSet answered;
 
     private UnheardResponses(Question question) {
         this.question = question;
@@ -49,14 +57,22 @@ final class UnheardResponses {
         }
         BitSet bare = HistoryFacts.among(failed, op -> history.error(op) == null);
         failed.andNot(bare);
-        List<WordReading> readings = new ArrayList<>(words.absences(FieldWords.errors(history), failed));
+        List<WordReading> readings = new ArrayList<>(words.responses(FieldWords.errors(history), failed));
         for (FieldWords field : FieldWords.ofResponses(history)) {
-            readings.addAll(words.absences(
+            readings.addAll(words.responses(
                     field, HistoryFacts.among(bare, op -> !field.at(op).isEmpty())));
         }
-        BitSet flagged = HistoryFacts.among(
-                bare, op -> history.ground(op) == Ground.FLAG && question.facts.role(op) != Role.CAS);
-        readings.addAll(words.absences(FieldWords.falseOutcome(), flagged));
+        // A failure without a word may mean one thing for a cas, and another for a read. Writes show that it is a
+        // fault.
+        BitSet flagged = HistoryFacts.among(bare, op -> history.ground(op) == Ground.FLAG);
+        BitSet refusals = HistoryFacts.among(
+                bare,
+                op -> history.outcome(op) == Outcome.FAIL
+                        && (question.facts.role(op) == Role.CAS || question.facts.role(op) == Role.WRITE));
+        FieldWords ofRefusals = refusals.intersects(flagged) ? FieldWords.falseOutcome() : FieldWords.errors(history);
+        readings.addAll(words.responses(ofRefusals, refusals));
+        readings.addAll(words.responses(
+                FieldWords.falseOutcome(), HistoryFacts.among(flagged, op -> question.facts.role(op) != Role.CAS)));
         return words.tried(Doubt.Kind.FAILED_OPERATIONS, readings);
     }
 
@@ -89,30 +105,76 @@ final class UnheardResponses {
         return history.outcome(op) == Outcome.FAIL || history.ground(op) == Ground.ASSUMED;
     }
 
-    /** Returns a reading for each word of these unsuccessful operations that seems to mean an absent key. */
-    private List<WordReading> absences(FieldWords field, BitSet failed) {
+    /** Returns a reading for each word of these unsuccessful operations that seems to mean an absent key or a mismatch. */
+    private List<WordReading> responses(FieldWords field, BitSet failed) {
         List<WordReading> readings = new ArrayList<>();
         for (BitSet ops : field.byWord(history, failed, field.isUnused() ? MOST_WORDS : Integer.MAX_VALUE)
                 .values()) {
             BitSet open = HistoryFacts.among(ops, this::mayHaveFoundNothing);
             boolean isFault = facts.has(ops, Role.WRITE)
                     && !PLAIN_ABSENCE.matcher(field.at(ops.nextSetBit(0))).matches();
-            if (!open.isEmpty() && !isFault && seemsAbsence(field, open)) {
-                readings.add(new WordReading(history, field, open, Meaning.ABSENT));
+            Meaning meaning = open.isEmpty() || isFault ? null : likelyMeaning(field, open);
+            if (meaning != null) {
+                readings.add(new WordReading(history, field, open, meaning));
             }
         }
         return readings;
     }
 
-    private boolean seemsAbsence(FieldWords field, BitSet ops) {
+    private @Nullable Meaning likelyMeaning(FieldWords field, BitSet ops) {
         int first = ops.nextSetBit(0);
         Meaning usual = field.usualMeaning(first);
-        if (usual != null) {
-            return usual == Meaning.ABSENT;
-        } else if (field.isUnused() || readsAbsence()) {
-            return false;
+        boolean isFalse = field.name().equals("outcome");
+        if (usual == Meaning.ABSENT) {
+            return usual;
+        } else if (usual == null ? field.isUnused() : usual != Meaning.FAIL) {
+            return null;
+        } else if (ops.stream().allMatch(op -> facts.role(op) == Role.CAS)) {
+            // A stated failure needs more evidence than its word, and that of an event stands as it does for Knossos.
+            boolean isStated = history.ground(first) == Ground.STATED;
+            boolean saysSo = !isStated && (isFalse || usual != null);
+            boolean actsSo = (!isStated || history.origin().isOfRows()) && mostlyExpectOtherValues(ops);
+            return (saysSo || actsSo) && !statesMismatch() ? Meaning.MISMATCH : null;
+        } else if (usual != null || readsAbsence()) {
+            return null;
         }
-        return field.name().equals("outcome") || ops.stream().anyMatch(this::isOfAbsentKey);
+        return isFalse || ops.stream().anyMatch(this::isOfAbsentKey) || staysWithKeys(ops) ? Meaning.ABSENT : null;
+    }
+
+    private boolean mostlyExpectOtherValues(BitSet ops) {
+        long others = ops.stream()
+                .filter(op -> history.expected(op) != facts.lastSeen(op))
+                .count();
+        return 2 * others > ops.cardinality();
+    }
+
+    /** After a fault the value is read again, but a lost key stays lost until it is written, while other keys are read. */
+    private boolean staysWithKeys(BitSet ops) {
+        Map<Integer, Integer> firstErrors = new HashMap<>();
+        int repeats = 0;
+        for (int op : ops.stream().filter(one -> facts.previous(one) >= 0).toArray()) {
+            int before = facts.previous(op);
+            int after = facts.next(before);
+            boolean isBetween =
+                    history.ended(before) < history.invoked(op) && history.ended(op) < history.invoked(after);
+            if (isBetween && facts.isAnsweredQuery(after) && history.result(after) == facts.lastSeen(op)) {
+                return false;
+            }
+            int first = firstErrors.computeIfAbsent(before, none -> op);
+            repeats += answered().previousSetBit(op) > first ? 1 : 0;
+        }
+        return repeats >= LEAST_REPEATS && question.isOf(RegisterModel.class);
+    }
+
+    private BitSet answered() {
+        answered = answered == null ? facts.where(facts::isAnsweredQuery) : answered;
+        return answered;
+    }
+
+    private boolean statesMismatch() {
+        statesMismatch =
+                statesMismatch == null ? IntStream.range(0, history.size()).anyMatch(history::refused) : statesMismatch;
+        return statesMismatch;
     }
 
     private boolean isOfAbsentKey(int op) {

@@ -93,7 +93,7 @@ public record WordReading(History history, FieldWords field, BitSet ops, Meaning
                 .distinct()
                 .limit(MOST_RULES + 1)
                 .toList();
-        if (file == null) {
+        if (file == null || (field.name().equals("error") && words.contains(""))) {
             return List.of();
         }
         String name = field.isUnused() ? field.name() : file.nameOf(field.name());

@@ -9,6 +9,7 @@ import dev.minos.checker.NilRead;
 import dev.minos.checker.Verdict;
 import dev.minos.checker.internal.doubt.WordReading;
 import dev.minos.checker.internal.model.ConfiguredModel;
+import dev.minos.checker.internal.model.InitialValues;
 import dev.minos.checker.internal.model.MultiRegisterModel.Step;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -299,7 +300,7 @@ public final class Hints {
             if (other != null && !other.equals(value)) {
                 Model<?> model = Models.beginningWith(Rewrites.oneNumberType(initial), violated.model());
                 return violated.passes(Rewrites.withOneNumberType(operations), model)
-                        ? InitialOption.json(other) + " and " + InitialOption.json(value) + " are different values"
+                        ? InitialValues.json(other) + " and " + InitialValues.json(value) + " are different values"
                                 + " because their types differ; with numbers of one type in the history"
                                 + (Objects.equals(other, initial) ? " and in --initial" : "")
                                 + ", this violation disappears"

@@ -2,6 +2,7 @@ package dev.minos.checker.internal.interpret;
 
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;
+import dev.minos.checker.internal.model.InitialValues;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -61,7 +62,7 @@ record InitialHint(String option, ViolatedKey.Effect effect) {
                 return violated.check(violated.shown, model, null).stream()
                         .flatMap(key -> Stream.ofNullable(key.counterexample()))
                         .map(rest -> "the initial value would explain this, but with "
-                                + option(InitialOption.json(guess)) + " there is another violation. " + rest.sentence())
+                                + option(InitialValues.json(guess)) + " there is another violation. " + rest.sentence())
                         .toList();
             }
         }
@@ -78,7 +79,7 @@ record InitialHint(String option, ViolatedKey.Effect effect) {
     }
 
     private static @Nullable InitialHint common(ViolatedKey violated, Model<?> plain, @Nullable Object value) {
-        return tried(violated, plain, InitialOption.json(value));
+        return tried(violated, plain, InitialValues.json(value));
     }
 
     private static @Nullable InitialHint byKey(
@@ -93,7 +94,7 @@ record InitialHint(String option, ViolatedKey.Effect effect) {
     }
 
     private static String option(String json) {
-        String option = InitialOption.option(json);
+        String option = InitialValues.option(json);
         return option.length() <= LONGEST ? option : option.substring(0, LONGEST) + "...'";
     }
 

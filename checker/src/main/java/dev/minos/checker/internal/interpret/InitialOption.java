@@ -1,22 +1,20 @@
 package dev.minos.checker.internal.interpret;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;
+import dev.minos.checker.internal.model.InitialValues;
 import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.Values;
 import dev.minos.history.internal.column.EdnText;
 import dev.minos.history.internal.format.Json;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -30,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record InitialOption(@Nullable Object value, boolean isJson) {
     private static final Pattern COLLECTION = Pattern.compile("\\s*(#?\\{|\\[).*", Pattern.DOTALL);
-    private static final Pattern PLAIN = Pattern.compile("[\\w.:+-]+");
     private static final int NAMES_SHOWN = 5;
 
     /** A model with its initial values, and what the user should know about them. */
@@ -187,30 +184,9 @@ public record InitialOption(@Nullable Object value, boolean isJson) {
         return json instanceof String text && text.startsWith(":") ? new EdnText(text) : json;
     }
 
-    /** The option with this JSON, quoted for a shell. */
-    static String option(String json) {
-        return "--initial " + (PLAIN.matcher(json).matches() ? json : "'" + json.replace("'", "'\\''") + "'");
-    }
-
     static String jsonByKey(Map<Object, @Nullable Object> values) {
         Map<String, @Nullable Object> named = new LinkedHashMap<>();
         values.forEach((key, value) -> named.put(name(key), value));
-        return json(named);
-    }
-
-    static String json(@Nullable Object value) {
-        if (value instanceof Collection<?> elements) {
-            StringJoiner text = new StringJoiner(",", "[", "]");
-            elements.forEach(element -> text.add(json(element)));
-            return text.toString();
-        }
-        if (value instanceof Map<?, ?> entries) {
-            StringJoiner text = new StringJoiner(",", "{", "}");
-            entries.forEach((name, element) -> text.add(json(String.valueOf(name)) + ":" + json(element)));
-            return text.toString();
-        }
-        return value instanceof String || value instanceof EdnText
-                ? "\"" + new String(JsonStringEncoder.getInstance().quoteAsString(value.toString())) + "\""
-                : String.valueOf(value);
+        return InitialValues.json(named);
     }
 }

@@ -1,12 +1,16 @@
 package dev.minos.checker.internal.model;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.minos.history.Values;
 import dev.minos.history.internal.column.EdnText;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record InitialValues(@Nullable Object common, Map<Object, @Nullable Object> byKey) {
     public static final InitialValues NONE = new InitialValues(null, Map.of());
+
+    private static final Pattern PLAIN = Pattern.compile("[\\w.:+-]+");
 
     public InitialValues withCommon(@Nullable Object value) {
         return new InitialValues(Values.canonical(value), byKey);
@@ -53,5 +59,27 @@ public record InitialValues(@Nullable Object common, Map<Object, @Nullable Objec
         all.add(common);
         all.remove(null);
         return all;
+    }
+
+    /** The option {@code --initial} with this JSON, quoted for a shell. */
+    public static String option(String json) {
+        return "--initial " + (PLAIN.matcher(json).matches() ? json : "'" + json.replace("'", "'\\''") + "'");
+    }
+
+    /** A value as {@code --initial} takes it. */
+    public static String json(@Nullable Object value) {
+        if (value instanceof Collection<?> elements) {
+            StringJoiner text = new StringJoiner(",", "[", "]");
+            elements.forEach(element -> text.add(json(element)));
+            return text.toString();
+        }
+        if (value instanceof Map<?, ?> entries) {
+            StringJoiner text = new StringJoiner(",", "{", "}");
+            entries.forEach((name, element) -> text.add(json(String.valueOf(name)) + ":" + json(element)));
+            return text.toString();
+        }
+        return value instanceof String || value instanceof EdnText
+                ? "\"" + new String(JsonStringEncoder.getInstance().quoteAsString(value.toString())) + "\""
+                : String.valueOf(value);
     }
 }

@@ -141,7 +141,7 @@ record DataGuesses(Assignment sample) {
         sample.take("key", this::likenessToKey);
     }
 
-    /** A key recurs, and either has a usual name, or each read returns what was written under its content. */
+    /** A key recurs, and either has a usual name, or nearly every read returns what was written under its content. */
     private double likenessToKey(String field) {
         List<Integer> requests = sample.where(r -> sample.invoke.isEmpty() || !sample.completes(r));
         int keys = sample.contents(requests, field).size();
@@ -161,12 +161,14 @@ record DataGuesses(Assignment sample) {
                 .map(r -> List.of(sample.cell(r, field), sample.get(r, "process")))
                 .distinct()
                 .count();
-        boolean namesProcess = pairs == keys
-                && pairs == sample.contents(sample.field("process")).size();
-        return (field.matches(KEYS) && !namesProcess ? 1 : 0) + (separatesValues(field, requests) ? 2 : 0);
+        boolean followsProcess =
+                pairs == sample.contents(sample.field("process")).size();
+        boolean isNamed = field.matches(KEYS) && !(followsProcess && pairs == keys);
+        return (isNamed ? 1 : 0) + (separatesValues(field, requests, followsProcess) ? 2 : 0);
     }
 
-    private boolean separatesValues(String field, List<Integer> requests) {
+    /** A broken store mixes up some keys. Clients that mostly read their own writes look the same, and show nothing. */
+    private boolean separatesValues(String field, List<Integer> requests, boolean followsProcess) {
         Map<String, Set<String>> writers = new HashMap<>();
         sample.where(requests, r -> sample.f(r).matches(UPDATES))
                 .forEach(r -> writers.computeIfAbsent(sample.get(r, "value"), first -> new HashSet<>())
@@ -174,6 +176,8 @@ record DataGuesses(Assignment sample) {
         List<Integer> reads = sample.where(r -> sample.returnsData(r) && writers.containsKey(sample.result(r)));
         Predicate<Integer> agrees = r -> Set.of(sample.cell(sample.invocations.getOrDefault(r, r), field))
                 .equals(writers.get(sample.result(r)));
-        return reads.size() >= MOST_WORDS && reads.stream().allMatch(agrees);
+        int agreeing = sample.where(reads, agrees).size();
+        int others = reads.size() - agreeing;
+        return agreeing >= MOST_WORDS * (others + 1) && (others == 0 || !followsProcess);
     }
 }

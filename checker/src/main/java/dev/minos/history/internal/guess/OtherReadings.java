@@ -103,10 +103,10 @@ final class OtherReadings implements Origin.File {
         return layouts;
     }
 
-    /** Returns the proposal if it gives an unused field a meaning. Events that state their outcomes keep their keys. */
+    /** Returns the proposal if it gives an unused field a meaning. Events keep their outcomes. */
     private List<String> guessedLayout() {
         try {
-            String parts = isOfRows ? "key|value|output|outcome|expected" : "value|output|expected";
+            String parts = "key|value|output|expected" + (isOfRows ? "|outcome" : "");
             Map<String, String> meanings = guesses().sample.meanings();
             if (unused().stream()
                     .noneMatch(field ->

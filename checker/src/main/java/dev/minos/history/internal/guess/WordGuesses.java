@@ -55,6 +55,10 @@ final class WordGuesses {
         int queries;
         int withData;
 
+        boolean isOnlyOfCas() {
+            return byFunction.keySet().equals(Set.of(Operation.CAS));
+        }
+
         boolean hasWrites() {
             return byFunction.keySet().stream()
                     .anyMatch(f -> !Functions.isQuery(f) && !f.matches("cas|delete|remove|contains"));
@@ -231,9 +235,7 @@ final class WordGuesses {
             return new Word(field, word, uses.count, "info", true);
         }
         if (isFlag && word.equals("false") && field.matches("(?i).*(swapped|won|succeeded|applied)")) {
-            return uses.byFunction.keySet().equals(Set.of(Operation.CAS))
-                    ? new Word(field, word, uses.count, "mismatch", true)
-                    : null;
+            return uses.isOnlyOfCas() ? new Word(field, word, uses.count, "mismatch", true) : null;
         }
         // A flag of success is false after a timeout too.
         boolean explainsFlag =
@@ -266,7 +268,8 @@ final class WordGuesses {
 
     private String proposed(String field, String word, Uses uses) {
         Meaning usual = UsualNames.meaning(field, word);
-        if (usual == Meaning.ABSENT && uses.hasWrites()) {
+        boolean mayBeMismatch = usual == Meaning.FAIL && uses.isOnlyOfCas();
+        if (mayBeMismatch || (usual == Meaning.ABSENT && uses.hasWrites())) {
             return FieldRule.GAP;
         } else if (usual != null) {
             return usual.name().toLowerCase(Locale.ROOT);
