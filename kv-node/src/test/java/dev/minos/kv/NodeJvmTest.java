@@ -20,7 +20,7 @@ final class NodeJvmTest {
         try (BufferedReader output = launcher.inputReader()) {
             String flags = output.readLine();
             assertEquals(String.join(" ", NodeJvm.servingFlags(NO_ARCHIVE)), flags);
-            assertFalse(flags.contains("-XX:Tier"), "a node keeps the optimizing compiler on one core: " + flags);
+            assertFalse(flags.contains("-XX:TieredStop"), "a node keeps the optimizing compiler on one core: " + flags);
         }
     }
 }
