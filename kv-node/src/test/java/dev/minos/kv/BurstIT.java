@@ -63,8 +63,8 @@ final class BurstIT {
             // These cannot share entries.
             burst(cluster, REQUESTS, i -> new Request("PUT /key/same", "1"));
             burst(cluster, REQUESTS, i -> new Request("DELETE /key?prefix=t" + i + "/", ""));
-String large = "x".repeat(1_000_000);
-burst(cluster, 200, i -> new Request("PUT /key/large" + i, large));
+            String large = "x".repeat(1_000_000);
+            burst(cluster, 200, i -> new Request("PUT /key/large" + i, large));
         }
     }
 

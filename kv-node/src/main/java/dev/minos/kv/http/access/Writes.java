@@ -101,10 +101,11 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
             group.write(new Command.Barrier());
         }
         imposeQuota(group);
-        Result known = recall(group, command);
+        Executor responder = command.isRenewal() ? exchange.getIoThread() : PacedResponses.on(exchange.getIoThread());
+Result known = recall(group, command);
         (known != null ? CompletableFuture.completedFuture(known) : proposeUnlessDelayed(exchange, group, command))
                 .thenApply(result -> ValueResponses.charged(exchange, result))
-                .thenAcceptAsync(result -> respond(exchange, group, command, result, applied), exchange.getIoThread())
+                .thenAcceptAsync(result -> respond(exchange, group, command, result, applied), responder)
                 .exceptionally(failure -> {
                     if (Replies.cause(failure) instanceof BadRequestException refused) {
                         Replies.bad(exchange, refused);
