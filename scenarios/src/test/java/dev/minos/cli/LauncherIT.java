@@ -11,6 +11,7 @@ import dev.minos.fault.internal.support.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.HashMap;
@@ -113,6 +114,16 @@ final class LauncherIT {
                 root.resolve("source tree/report/src/main/A.java"), FileTime.from(start.plusSeconds(1)));
         mac.write("bin/mvn", "#!/bin/sh\nexit 1");
         assertSaid(3, "the build failed", mac.run(TREE, Map.of()));
+    }
+
+    @Test
+    void theWrapperBuildsOnlyWhereMavenIsMissing() throws Exception {
+        mac.write("source tree/mvnw", "#!/bin/sh\nexit 1");
+        assertSaid(0, "building", mac.run(TREE, Map.of()));
+
+        Files.delete(root.resolve("source tree/scenarios/target/.built"));
+        Files.move(root.resolve("bin/mvn"), root.resolve("source tree/mvnw"), StandardCopyOption.REPLACE_EXISTING);
+        assertSaid(0, "building", mac.run(TREE, Map.of()));
     }
 
     @Test
