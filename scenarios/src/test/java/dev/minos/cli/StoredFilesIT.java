@@ -1,5 +1,6 @@
 package dev.minos.cli;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,9 +10,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.search.finding.KnownFindings;
 import dev.minos.system.internal.host.Ports;
 import dev.minos.testing.Await;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.lang.module.ModuleDescriptor.Version;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,8 +25,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -60,13 +66,37 @@ final class StoredFilesIT {
         try (Stream<Path> entries = Files.list(RECORDS)) {
             return entries.map(entry -> String.valueOf(entry.getFileName()))
                     .filter(name -> name.matches("\\d+\\.\\d+\\.\\d+(-\\w+)?"))
-                    .sorted()
+                    .sorted(Comparator.comparing(Version::parse))
                     .toList();
         }
     }
 
-    static List<String> releasesWithBackups() throws IOException {
-        return releasesWith("backup");
+    static List<String> lastOfEachFormat() throws IOException {
+        Map<String, String> last = new TreeMap<>();
+        for (String release : releases()) {
+            try (ZipFile zip = open(release)) {
+                Properties node = new Properties();
+                node.load(zip.getInputStream(zip.getEntry("data/node.properties")));
+                last.put(requireNonNull(node.getProperty("format"), release), release);
+            }
+        }
+        return List.copyOf(last.values());
+    }
+
+    static List<String> otherReleases() throws IOException {
+        List<String> others = new ArrayList<>(releases());
+        others.removeAll(lastOfEachFormat());
+        return others;
+    }
+
+    static List<String> lastBackupOfEachFormat() throws IOException {
+        return releasesWith("backup").stream()
+                .filter(lastOfEachFormat()::contains)
+                .toList();
+    }
+
+    static List<String> otherBackups() throws IOException {
+        return releasesWith("backup").stream().filter(otherReleases()::contains).toList();
     }
 
     static List<String> releasesWithSearches() throws IOException {
@@ -80,8 +110,7 @@ final class StoredFilesIT {
     private static List<String> releasesWith(String pattern) throws IOException {
         List<String> found = new ArrayList<>();
         for (String release : releases()) {
-            try (ZipFile zip =
-                    new ZipFile(RECORDS.resolve(release).resolve("stored.zip").toFile())) {
+            try (ZipFile zip = open(release)) {
                 if (zip.stream().anyMatch(entry -> entry.getName().matches(pattern))) {
                     found.add(release);
                 }
@@ -90,8 +119,26 @@ final class StoredFilesIT {
         return found;
     }
 
+    private static ZipFile open(String release) throws IOException {
+        return new ZipFile(RECORDS.resolve(release).resolve("stored.zip").toFile());
+    }
+
     @ParameterizedTest
-    @MethodSource("releases")
+    @MethodSource("otherReleases")
+    @TakesLong
+    void theDataDirectoryOfEveryOtherReleaseOpens(String release) throws Exception {
+        aDataDirectoryKeepsItsKeysAndAcceptsWrites(release);
+    }
+
+    @ParameterizedTest
+    @MethodSource("otherBackups")
+    @TakesLong
+    void theBackupOfEveryOtherReleaseIsRestored(String release) throws Exception {
+        aBackupIsRestoredAndAnExportImported(release);
+    }
+
+    @ParameterizedTest
+    @MethodSource("lastOfEachFormat")
     void aDataDirectoryKeepsItsKeysAndAcceptsWrites(String release) throws Exception {
         unpack(release);
         startNode("data");
@@ -102,7 +149,7 @@ final class StoredFilesIT {
     }
 
     @ParameterizedTest
-    @MethodSource("releasesWithBackups")
+    @MethodSource("lastBackupOfEachFormat")
     void aBackupIsRestoredAndAnExportImported(String release) throws Exception {
         unpack(release);
         minos(0, "kv", "restore", file("backup"), "--id", "n1", "--data", file("restored"));

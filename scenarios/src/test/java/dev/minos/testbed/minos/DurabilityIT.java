@@ -71,17 +71,8 @@ class DurabilityIT {
     }
 
     @Test
-    void whatWasAcknowledgedOutlivesAKillOfAllNodes() throws Exception {
-        killUnderLoad(1);
-    }
-
-    @Test
     @TakesLong
     void whatWasAcknowledgedOutlivesEveryKill() throws Exception {
-        killUnderLoad(ROUNDS);
-    }
-
-    private void killUnderLoad(int rounds) throws Exception {
         // Small files and frequent snapshots: that a node starts from a snapshot and a purged log happens here, too.
         Map<String, String> options = Map.of("snapshot-every", "2000", "segment-bytes", "262144");
         try (MinosSystem started = new MinosSystem(
@@ -92,8 +83,8 @@ class DurabilityIT {
             clients = KillClient.of(CLIENTS, system, recorder, lot);
             clients.forEach(Thread::start);
             int counted = 0;
-            for (int round = 0; counted < rounds; round++) {
-                assertTrue(round < 2 * rounds + 4, "too many rounds that killed nothing at work: " + told);
+            for (int round = 0; counted < ROUNDS; round++) {
+                assertTrue(round < 2 * ROUNDS + 4, "too many rounds that killed nothing at work: " + told);
                 Round done = round(counted);
                 told.add(done.toString());
                 counted += done.counts() ? 1 : 0;

@@ -45,11 +45,6 @@ class TxnUnderFaultsIT {
     private final List<Future<?>> clients = new ArrayList<>();
 
     @Test
-    void historiesAreLinearizableAcrossTheDeathOfALeader() throws Exception {
-        assertLinearizableUnder("kill leader");
-    }
-
-    @Test
     @TakesLong
     void historiesOfTransactionsAndLeasesAreLinearizable() throws Exception {
         assertLinearizableUnder("isolate leader", "kill leader", "isolate leader", "kill leader");

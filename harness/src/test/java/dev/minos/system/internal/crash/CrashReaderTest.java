@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +74,7 @@ final class CrashReaderTest {
 
     @ParameterizedTest
     @MethodSource("programs")
+    @TakesLong
     void crashesDifferWithoutAnyRowBeforeALongShutdown(Program program) throws IOException {
         // A signal leaves no time for that.
         String shutdown = program.name.endsWith("segfault") ? "" : shutdown() + "12:00:03 ERROR Aborting\n";

@@ -8,6 +8,7 @@ import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.record.Note;
 import dev.minos.system.LogRules;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -149,6 +150,7 @@ final class CrashScanTest {
     }
 
     @Test
+    @TakesLong
     void manyStartsThatGaveUpOnTheirPeersLeaveRoomForACrash() throws IOException {
         String start = "panic: cannot connect to the peers\n" + ".\n".repeat(1200);
         List<ProcessEvent> events = new ArrayList<>();
