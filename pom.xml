@@ -45,6 +45,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
+    <!-- The jar's name on the module path. A module with a hyphen in its name sets its own. -->
+    <module.name>dev.minos.${project.artifactId}</module.name>
 
     <ratis.version>3.3.0</ratis.version>
     <undertow.version>2.4.4.Final</undertow.version>
@@ -246,7 +248,10 @@
           <artifactId>maven-jar-plugin</artifactId><version>3.5.1</version>
           <configuration>
             <skipIfEmpty>true</skipIfEmpty>
-            <archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive>
+            <archive>
+              <manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest>
+              <manifestEntries><Automatic-Module-Name>${module.name}</Automatic-Module-Name></manifestEntries>
+            </archive>
           </configuration>
         </plugin>
         <!-- The sources and Javadoc jars are built in the install phase, so that `mvn verify` does not wait for them. -->
@@ -265,6 +270,8 @@
             </sourceFileExcludes>
             <!-- Excluded types come from class files. JDK 17's javadoc crashes on an excluded source type nested in a record. -->
             <disableSourcepathUsage>true</disableSourcepathUsage>
+            <!-- Otherwise a jar's Automatic-Module-Name puts it on the module path. -->
+            <legacyMode>true</legacyMode>
             <additionalDependencies>
               <additionalDependency><groupId>${project.groupId}</groupId><artifactId>${project.artifactId}</artifactId><version>${project.version}</version></additionalDependency>
             </additionalDependencies>
@@ -412,8 +419,8 @@
          directory of their own in which no unchecked class counts as up to date. -->
     <profile>
       <id>lint</id>
-      <!-- A regular expression for the files to check. Spotless reads the same property. -->
-      <properties><spotlessFiles>.*</spotlessFiles></properties>
+      <!-- A regular expression for the files to check. -->
+      <properties><lint.files>.*</lint.files></properties>
       <build>
         <directory>${project.basedir}/target/lint</directory>
         <pluginManagement>
@@ -434,7 +441,7 @@
                        RedundantControlFlow: 'continue' in an empty catch says what happens next
                        UnnecessaryLambda, OperatorPrecedence, StringConcatToTextBlock, StatementSwitchToExpressionSwitch,
                        CanonicalDuration, InlineMeSuggester: a matter of taste -->
-                  <arg>-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR -XepExcludedPaths:.*/generated-.*-sources/.*|(?!${spotlessFiles}$).* -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:AddressSelection:OFF -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:RedundantControlFlow:OFF -Xep:UnnecessaryLambda:OFF -Xep:OperatorPrecedence:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:CanonicalDuration:OFF -Xep:InlineMeSuggester:OFF</arg>
+                  <arg>-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR -XepExcludedPaths:.*/generated-.*-sources/.*|(?!${lint.files}$).* -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:AddressSelection:OFF -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:RedundantControlFlow:OFF -Xep:UnnecessaryLambda:OFF -Xep:OperatorPrecedence:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:CanonicalDuration:OFF -Xep:InlineMeSuggester:OFF</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>

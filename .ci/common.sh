@@ -8,6 +8,12 @@ export MINOS_CI=$work
 failed=0
 # The results of the steps are kept in a file, so that a step in a subshell is counted too.
 results=$work/results
+skipped=$work/skipped
+touch "$results" "$skipped"
+# The logs of the steps whose tests the last lines count.
+test_logs=()
+logs=$(mkdir -p "${MINOS_LOGS:-$work}" && readlink -f "${MINOS_LOGS:-$work}") || exit 3
+unset MINOS_LOGS
 
 say() { printf '%s  %-52s %s\n' "$(date +%H:%M:%S)" "$1" "$2"; }
 
@@ -15,7 +21,7 @@ log_name() { echo "${1//[^a-zA-Z0-9]/-}.log"; }
 
 # attempt NAME EXPECTED-EXIT-CODE COMMAND...: runs the command with its output in $log, sets $code and $result, and prints that.
 # A command prints "skipped: REASON" for what it cannot run. The step is skipped if that is the last line, and partly skipped if
-# the command went on.
+# the command went on. The last lines of the script repeat the reasons.
 attempt() {
   local name=$1 expected=$2 started=$SECONDS
   shift 2
@@ -31,7 +37,7 @@ attempt() {
     tail -n 60 "$log"
     result=failed
   fi
-  grep -a '^skipped: ' "$log"
+  grep -a '^skipped: ' "$log" | tee -a "$skipped"
   [[ $result != failed ]]
 }
 
@@ -44,7 +50,7 @@ count() {
 # step NAME EXPECTED-EXIT-CODE COMMAND...: one attempt, which counts.
 step() {
   local code result
-  log=$work/$(log_name "$1")
+  log=$logs/$(log_name "$1")
   attempt "$@"
   count "$result" "$1"
 }
@@ -61,15 +67,14 @@ install() {
   local package
   add() { DEBIAN_FRONTEND=noninteractive $sudo apt-get install -y --no-install-recommends "$@"; }
   add "${wanted[@]}" || for package in "${wanted[@]}"; do
-    add "$package" || echo "could not install $package; what needs it will say so"
+    add "$package" || echo "skipped: $package could not be installed"
   done
   # Debian has no Consul.
-  micromamba create -y -q -p "$work/consul" -c conda-forge consul=1.7.3 ||
-    echo "could not install consul; what needs it will say so"
+  micromamba create -y -q -p "$work/consul" -c conda-forge consul=1.7.3 || echo "skipped: Consul could not be installed"
   # Debian's ESLint is too old for the configuration.
-  micromamba create -y -q -p "$work/eslint" -c conda-forge eslint=10.1.0 || echo "could not install eslint"
+  micromamba create -y -q -p "$work/eslint" -c conda-forge eslint=10.1.0 || echo "skipped: ESLint could not be installed"
   export MINOS_DOCKER=$work/docker
-  "$source/.ci/fetch-docker" "$MINOS_DOCKER" || echo "could not fetch Docker; what needs it will say so"
+  "$source/.ci/fetch-docker" "$MINOS_DOCKER" || echo "skipped: Docker could not be fetched"
   mkdir "$work/bin"
   printf '#!/bin/sh\nexec micromamba run -p "%s" eslint "$@"\n' "$work/eslint" >"$work/bin/eslint" && chmod +x "$work/bin/eslint"
   # The checks start thousands of Python processes, and the shim of a version manager makes each start five times as costly.
@@ -87,28 +92,15 @@ checkout() {
   if [[ -d $source/../shared ]]; then ln -s "$(cd "$source/../shared" && pwd)" "$work/shared"; fi
 }
 
-# Builds four releases from this repository's history. RollingUpgradeIT starts their nodes, and is skipped without them.
-previous_releases() {
-  compat/build latest "$work/previous" && compat/build 0.1.0 "$work/format-1" &&
-    compat/build 0.2.0 "$work/format-2" && compat/build 0.4.0 "$work/format-3"
-}
-
-use_releases() {
-  export MINOS_OLD_CLASSPATH="$work/previous/scenarios/target/lib/*"
-  export MINOS_FORMAT_3_CLASSPATH="$work/format-3/scenarios/target/lib/*"
-  export MINOS_FORMAT_2_CLASSPATH="$work/format-2/scenarios/target/lib/*"
-  export MINOS_FORMAT_1_CLASSPATH="$work/format-1/scenarios/target/lib/*"
-}
-
 # Runs a check that lies beside the checkout. PROGRAM ARGUMENTS...
 shared() {
   [[ -d ../shared ]] || { echo "skipped: no ../shared beside the checkout, so no $1"; return 0; }
   "../shared/$1" "${@:2}"
 }
 
-# All modules' tests in one line. LOG
+# All modules' tests in one line. LOG...
 tests_counted() {
-  grep -aoE 'Tests run: [0-9]+, Failures: [0-9]+, Errors: [0-9]+, Skipped: [0-9]+$' "$1" |
+  grep -ahoE 'Tests run: [0-9]+, Failures: [0-9]+, Errors: [0-9]+, Skipped: [0-9]+$' "$@" |
     tr -c '0-9\n' ' ' | awk '{ run += $1; failed += $2 + $3; skipped += $4 }
       END { printf "%d passed, %d failed, %d skipped\n", run - failed - skipped, failed, skipped }'
 }
@@ -153,13 +145,15 @@ finish() {
   local counts
   counts="steps: $(grep -c '^ok:' "$results") ok, $(grep -c '^skipped:' "$results") skipped"
   counts+=", $(grep -c '^partly skipped:' "$results") partly skipped"
+  awk '!seen[$0]++' "$skipped"
   if grep '^flaky:' "$results"; then counts+=", $(grep -c '^flaky:' "$results") flaky"; fi
   grep '^failed:' "$results"
+  if [[ ${#test_logs[@]} -gt 0 ]]; then tests_counted "${test_logs[@]}"; fi
   if [[ $failed -eq 0 ]]; then
     say "everything that ran" "ok ($SECONDS s); $counts"
     rm -rf "$work"
   else
-    say "everything" "FAILED; $counts; logs are in $work"
+    say "everything" "FAILED; $counts; logs are in $logs"
   fi
   exit "$failed"
 }

@@ -97,5 +97,16 @@ check() {
     fi
   fi
   if [[ $result == disturbed ]]; then result=failed; fi
+  if [[ $1 != setup && $result != skipped ]]; then checked=yes; fi
   count "$result" "$name"
+}
+
+# Fails $part if each of its steps was skipped or only prepared others.
+end_part() {
+  if [[ -z ${checked:-} ]]; then
+    say "part $part" "FAILED: nothing in it ran"
+    note - failed - 0
+    count failed "nothing ran in the part $part"
+  fi
+  checked=
 }

@@ -18,6 +18,7 @@ open_record kept
 [[ -n $(seed_of_part) && ! -e anew ]] || start_part
 seed=$(seed_of_part)
 check "$kind" "a step" next --seed "$seed"
+[[ ! -e whole ]] || end_part
 finish
 """
 PORT = "java.net.BindException: Address already in use"
@@ -94,3 +95,14 @@ class RecordTest(unittest.TestCase):
         for kind, command in ("strict", "echo skipped: no etcd"), ("strict", "true"), ("setup", "true"):
             self.assertEqual(0, self.night(kind, command))
         self.assertEqual(["a1 skipped 7", "a1 ok 7", "a1 ok 7"], self.rows())
+
+    def test_a_part_in_which_nothing_ran_fails(self) -> None:
+        (self.home / "anew").touch()
+        (self.home / "whole").touch()
+        for kind, command, code in (("strict", "echo skipped: no etcd", 1), ("setup", "true", 1), ("strict", "true", 0),
+                                    ("strict", "echo skipped: no etcd; echo done", 0)):
+            self.assertEqual(code, self.night(kind, command), (kind, command))
+
+    def test_the_last_lines_repeat_what_was_skipped(self) -> None:
+        self.night("strict", "echo skipped: no etcd; echo done")
+        self.assertEqual("skipped: no etcd", self.said.splitlines()[-2])

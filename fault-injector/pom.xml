@@ -13,6 +13,10 @@
   <name>fault-injector</name>
   <description>Processes, links, disks and clocks of any cluster, broken and healed on purpose.</description>
 
+  <properties>
+    <module.name>dev.minos.fault</module.name>
+  </properties>
+
   <dependencies>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></dependency>

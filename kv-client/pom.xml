@@ -13,6 +13,10 @@
   <name>kv-client</name>
   <description>The Java client of the KV nodes.</description>
 
+  <properties>
+    <module.name>dev.minos.kv.client</module.name>
+  </properties>
+
   <dependencies>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
   </dependencies>

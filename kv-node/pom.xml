@@ -14,6 +14,7 @@
   <description>A KV node: HTTP (Undertow), Raft (Ratis), store (RocksDB).</description>
 
   <properties>
+    <module.name>dev.minos.kv.node</module.name>
     <!-- Classes of integration tests at a time, in one JVM with most of their nodes. They mostly wait for elections and timeouts. -->
     <it.threads>4</it.threads>
     <test.support.excluded>none</test.support.excluded>

@@ -13,6 +13,7 @@
   <description>Nodes with one bug each, which the testbed must find. Nobody depends on it.</description>
 
   <properties>
+    <module.name>dev.minos.bugs</module.name>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.source.skip>true</maven.source.skip>

@@ -20,12 +20,21 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # A job may take six hours, so the nightly parts share three.
+        # The steps of a change run side by side. A job may take six hours, so the nightly parts share three.
         command: >-
-          ${{ fromJSON(github.event_name != 'schedule' && '[".ci/run"]' || '[
-          ".ci/nightly build jdk properties long guides findings cases container",
+          ${{ fromJSON(github.event_name != 'schedule' && '[
+          ".ci/run verify",
+          ".ci/run suite bug store recheck histories input programs knossos killed scripts tutorial",
+          ".ci/run lint long"]' || '[
+          ".ci/nightly build jdk properties long guides findings container",
           ".ci/nightly stores consul bugs raft standard",
           ".ci/nightly search"]') }}
+    env:
+      # A new or rewritten branch has no earlier commit, so .ci/base applies to it.
+      MINOS_BASE: >-
+        ${{ github.event.pull_request.base.sha
+        || (!github.event.created && !github.event.forced && github.event.before) || '' }}
+      MINOS_LOGS: runs/ci
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v7
@@ -35,5 +44,17 @@ jobs:
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
+      - uses: actions/cache@v5
+        with:
+          path: /root/.m2/repository
+          key: maven-${{ hashFiles('**/pom.xml') }}-${{ github.event_name }}-${{ strategy.job-index }}
+          restore-keys: maven-
       - run: chown -R root . # git refuses another user's repository
       - run: ${{ matrix.command }}
+      - if: always()
+        uses: actions/upload-artifact@v7
+        with:
+          name: logs-${{ strategy.job-index }}-${{ github.run_attempt }}
+          path: |
+            runs/ci
+            runs/nightly
