@@ -64,7 +64,6 @@ final class WorkloadRangesTest {
     }
 
     @Test
-    @TakesLong
     void bothEndsOfEveryKeyAreApplied() throws IOException {
         List<String> never = new ArrayList<>();
         for (var source : Repertoire.complete(BuiltIn::scenario).workloads().entrySet()) {
