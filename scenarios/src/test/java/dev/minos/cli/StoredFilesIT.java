@@ -14,7 +14,7 @@ import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.lang.module.ModuleDescriptor.Version;
+import java.lang.module.ModuleDescriptor;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -66,7 +66,7 @@ final class StoredFilesIT {
         try (Stream<Path> entries = Files.list(RECORDS)) {
             return entries.map(entry -> String.valueOf(entry.getFileName()))
                     .filter(name -> name.matches("\\d+\\.\\d+\\.\\d+(-\\w+)?"))
-                    .sorted(Comparator.comparing(Version::parse))
+                    .sorted(Comparator.comparing(ModuleDescriptor.Version::parse))
                     .toList();
         }
     }
@@ -90,13 +90,17 @@ final class StoredFilesIT {
     }
 
     static List<String> lastBackupOfEachFormat() throws IOException {
-        return releasesWith("backup").stream()
-                .filter(lastOfEachFormat()::contains)
-                .toList();
+        return withBackups(lastOfEachFormat());
     }
 
     static List<String> otherBackups() throws IOException {
-        return releasesWith("backup").stream().filter(otherReleases()::contains).toList();
+        return withBackups(otherReleases());
+    }
+
+    private static List<String> withBackups(List<String> releases) throws IOException {
+        List<String> found = new ArrayList<>(releases);
+        found.retainAll(releasesWith("backup"));
+        return found;
     }
 
     static List<String> releasesWithSearches() throws IOException {
