@@ -1,5 +1,7 @@
 package dev.minos.kv.http.access;
 
+import dev.minos.kv.http.response.PacedResponses;
+import java.util.concurrent.Executor;
 import dev.minos.kv.http.Limits;
 import dev.minos.kv.http.request.BadRequestException;
 import dev.minos.kv.http.request.Conditions;
@@ -102,7 +104,7 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
         }
         imposeQuota(group);
         Executor responder = command.isRenewal() ? exchange.getIoThread() : PacedResponses.on(exchange.getIoThread());
-Result known = recall(group, command);
+        Result known = recall(group, command);
         (known != null ? CompletableFuture.completedFuture(known) : proposeUnlessDelayed(exchange, group, command))
                 .thenApply(result -> ValueResponses.charged(exchange, result))
                 .thenAcceptAsync(result -> respond(exchange, group, command, result, applied), responder)

@@ -1,6 +1,11 @@
 package dev.minos.kv.http.response;
 
+import org.xnio.XnioIoThread;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
+import java.util.ArrayDeque;
 import java.util.Queue;
+
 /**
  * Sends the responses to a burst of writes in portions. An I/O thread reads its sockets only when it has no task left, so it
  * would otherwise not see a renewal before it has answered the whole burst. Any thread.
