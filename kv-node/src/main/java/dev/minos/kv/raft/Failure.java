@@ -130,7 +130,8 @@ public record Failure(Effect effect, Reason reason, String message) {
 
     private static String text(Throwable cause) {
         String message = cause.getMessage();
-        return message == null ? cause.getClass().getSimpleName() : message;
+        // Ratis appends its own name of the group to the id of each member.
+        return message == null ? cause.getClass().getSimpleName() : message.replaceAll("@group-\\p{XDigit}+", "");
     }
 
     public static Throwable unwrap(Throwable failure) {

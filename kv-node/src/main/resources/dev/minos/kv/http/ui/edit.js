@@ -19,8 +19,8 @@ export class Edit {
   base = null;
   /** The last entry that was read; undefined before the first. */
   latest;
-  /** Whether an unchanged box takes on each new version. It must not once the user may be editing a copy elsewhere. */
-  follows = true;
+  /** Whether the user wants to create the key, so that a stored value is a conflict and does not fill the box. */
+  isNew = false;
   keepsLifetime = true;
   /** The bytes of the last file that was loaded. */
   file;
@@ -67,7 +67,7 @@ export class Edit {
 
   /** The same box under the name that was typed, as the edit of a key that does not exist yet. */
   copy() {
-    return Object.assign(new Edit(unescaped(this.name)), { box: this.box, follows: false });
+    return Object.assign(new Edit(unescaped(this.name)), { box: this.box, isNew: true });
   }
 
   /** A download's name says which version of which key it derives from: `config.vVERSION-KEY-VALUE.txt`, with two digests. */
@@ -97,21 +97,21 @@ export class Edit {
 
   /**
    * Reads wait for the outcome of a write, since they cannot tell that write from another client's.
-   * A box that has been filled keeps its text while it `hasCursor()`.
+   * Only the first read fills the box. After that, its text changes only by an action of the user.
    */
-  async read(hasCursor) {
+  async read() {
     const { key, write } = this;
     if (!key || this.#reading || this.isPending) return;
     this.#reading = true;
     const reply = await freshest((member, level) => readKey(member, level, key, this.latest));
     this.#reading = false;
-    if (write !== this.write) return this.read(hasCursor);
-    const isInUse = this.latest !== undefined && hasCursor();
+    if (write !== this.write) return this.read();
+    const fills = this.latest === undefined && !this.isNew && !this.isChanged;
     this.problem = reply.entry === undefined ? reply.message : reply.unconfirmed && "no quorum: may be stale";
     // A stale read must not replace a newer entry.
     if (reply.entry !== undefined && (!reply.unconfirmed || this.latest === undefined)) this.latest = reply.entry;
     this.#rebase();
-    if (this.inConflict && this.follows && !isInUse && !this.isChanged) this.takeLatest();
+    if (fills && this.inConflict) this.takeLatest();
   }
 
   /** A plain put would detach the key from its lease, or clear its expiry. */
@@ -130,7 +130,6 @@ export class Edit {
   /** Stops waiting for an indeterminate write. The box keeps its value, so that the user can restore it. */
   drop() {
     this.write = { ...this.write, outcome: "dropped" };
-    this.follows = false;
   }
 
   /** Sends a new write, or an indeterminate one again. `entry` is what the key holds if it succeeds. */

@@ -9,7 +9,6 @@ import { lockWarning, render } from "./view.js";
 const state = { open: new Edit(""), left: new Map() };
 
 export const hasUnsavedEdit = () => [state.open, ...state.left.values()].some((edit) => edit.isAtRisk);
-const hasCursor = () => document.activeElement === $("#value");
 const mayDiscard = (edit) => !edit.isChanged || confirm("Discard the unsaved edit?");
 
 /** Returns the key that is open afterwards, since the user may decline to leave the present one. */
@@ -17,7 +16,7 @@ export function openKey(key) {
   const { open, left } = state;
   if (key !== open.key && (open.isPending || mayDiscard(open))) {
     open.name = escaped(open.key);
-    state.open = left.get(key) ?? new Edit(key);
+    state.open = left.get(key) ?? Object.assign(new Edit(key), { isNew: open.isNew && !open.key });
     for (const edit of left.values()) if (edit.key === key || edit.isSaved) left.delete(edit.key);
     if (open.isPending) left.set(open.key, open);
     pollKey();
@@ -27,7 +26,7 @@ export function openKey(key) {
 }
 
 export async function pollKey() {
-  await state.open.read(hasCursor);
+  await state.open.read();
   render(state);
 }
 
@@ -40,7 +39,8 @@ const action = (change) => async (event) => {
   render(state);
 };
 
-export const setName = action((edit, name) => (edit.name = name));
+const setName = action((edit, name) => (edit.name = name));
+export const beginNewKey = action((edit, name) => Object.assign(edit, { name, isNew: true }));
 
 function isValid(edit) {
   if (edit.box.bytes === null) edit.refusal = "Invalid hex: each byte needs two digits.";
@@ -53,8 +53,12 @@ async function follow(edit, write) {
   if (edit === state.open && (!document.activeElement.checkVisibility() || document.activeElement.matches("body, :disabled"))) {
     $(edit.isPending ? "#retry" : "#value").focus();
   }
-  await edit.read(hasCursor);
+  await edit.read();
+  render(state);
+  if (edit === state.open) $("#outcome").scrollIntoView({ block: "nearest" });
 }
+
+const refuseTyping = action((edit) => (edit.refusal = "This is a preview of a large value. Choose another format to edit it."));
 
 function save(edit, base = edit.base) {
   if (!edit.canSave || !isValid(edit)) return;
@@ -78,7 +82,6 @@ function remove(edit, base) {
 async function loadFile(edit, { target }) {
   const [file] = target.files;
   target.value = "";
-  edit.follows = false;
   if (file.size > 64 << 20) return (edit.refusal = `The file has ${size(file.size)}, which is too large for this page.`);
   const bytes = fromBuffer(await file.arrayBuffer());
   if (edit.isPending) edit.refusal = "The file was not loaded, because a write had no outcome yet.";
@@ -87,7 +90,6 @@ async function loadFile(edit, { target }) {
 
 function download(edit) {
   if (!isValid(edit)) return;
-  edit.follows = false;
   const href = URL.createObjectURL(new Blob([toArray(edit.box.bytes)], { type: "application/octet-stream" }));
   element("a", { href, download: edit.fileName }).click();
   URL.revokeObjectURL(href);
@@ -95,11 +97,11 @@ function download(edit) {
 
 $("#key").oninput = ({ target }) => setName(target.value);
 $("#value").oninput = $("#value").onchange = action((edit, { target }) => edit.type(target.value));
-$("#value").oncopy = $("#value").ondragstart = action((edit) => (edit.follows = false));
 $("#keep").onclick = action((edit, { target }) => (edit.keepsLifetime = target.checked));
 $("#save").onclick = action((edit) => save(edit));
 $("#value").onkeydown = (event) => {
   if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) $("#save").click();
+  else if (event.target.readOnly && event.key.length === 1 && !event.ctrlKey && !event.metaKey) refuseTyping();
 };
 $("#mine").onclick = action((edit) => save(edit, edit.latest));
 $("#theirs").onclick = action((edit) => {

@@ -3,7 +3,7 @@ import { members } from "./api.js";
 import { escaped, fromUrl, unescaped } from "./bytes.js";
 import { pollLeases, pollMember, pollSessions } from "./cluster.js";
 import { $, sleep } from "./dom.js";
-import { hasUnsavedEdit, openKey, pollKey, setName } from "./editor.js";
+import { beginNewKey, hasUnsavedEdit, openKey, pollKey } from "./editor.js";
 import { compareModes, pollModes } from "./modes.js";
 import { address, folder, showTree } from "./tree.js";
 
@@ -56,7 +56,7 @@ $("#key").onkeydown = (event) => {
 };
 $("#new").onclick = () => {
   go(place.prefix, "");
-  if (!place.key) setName(escaped(folder()));
+  if (!place.key) beginNewKey(escaped(folder()));
   $("#key").focus();
 };
 $("#forget").onclick = () => {

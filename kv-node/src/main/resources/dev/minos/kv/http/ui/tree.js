@@ -30,6 +30,7 @@ export function showTree(wanted, key) {
 function turnTo(pages) {
   earlier = pages;
   rows = [];
+  note($("#listing"), "", "Loading…");
   following.abort();
   following = new AbortController();
   // The focused row or button may be about to go.
@@ -68,6 +69,7 @@ async function follow(signal, takeFocus) {
     const start = performance.now();
     const page = await readPage(signal);
     if (signal.aborted) return;
+    if (earlier.length && page.found?.length === 0) return turnTo(earlier.slice(0, -1));
     showPage(page);
     if (takeFocus) ($("#rows a") ?? $("#prefix")).focus();
     takeFocus = false;

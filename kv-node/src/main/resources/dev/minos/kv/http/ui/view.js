@@ -69,8 +69,8 @@ function renderEntry(edit) {
   update($("#lifetime span"), [entry?.lease ? `Keep lease ${entry.lease}` : `Keep expiry at ${new Date(entry?.expires).toLocaleString()}`]);
 }
 
-function conflict({ base, latest, box, file, follows, isChanged }) {
-  if (base && latest && follows && !isChanged) return `The key has changed, from version ${base.version} to ${latest.version}.`;
+function conflict({ base, latest, box, file, isChanged }) {
+  if (base && latest && !isChanged && box.bytes !== file) return `The key has changed, from version ${base.version} to ${latest.version}.`;
   if (!latest) return "The key was deleted during your edit." + (base.lease || base.expires ? " Overwriting creates it without a lease or expiry." : "");
   if (!base && box.bytes === file) return `The file's name does not show that it was edited from the stored version ${latest.version}. Overwriting may undo another person's change.`;
   return base ? `The key changed during your edit, from version ${base.version} to ${latest.version}.` : `The key already exists, as version ${latest.version}.`;
@@ -82,16 +82,17 @@ function renderConflict(edit) {
   update($("#conflict p"), [conflict(edit)]);
   update($("#theirs"), [edit.isChanged ? "Discard my edit" : "Show the stored state"]);
   update($("#mine"), [edit.isChanged ? "Overwrite with my edit" : "Restore this value"]);
+  $("#mine").hidden = !edit.base && !edit.isChanged;
   update($("#conflict pre"), edit.latest ? difference(edit.latest.value, edit.box.bytes ?? "") : []);
 }
 
 /** The kind and the text of the message about the last write. */
-function outcome({ write, latest, refusal, isSaved, isPending }) {
+function outcome({ write, latest, refusal, isSaved, isPending, inConflict }) {
   if (refusal && !isPending) return ["failed", refusal];
   switch (write?.outcome) {
     case "writing": return ["", "Writing…"];
-    case "unknown": return ["unknown", `Indeterminate: ${write.message}. The ${kindOf(write)} may or may not take effect. Retry never applies it twice.`];
-    case "dropped": return ["unknown", `The page has given up the ${kindOf(write)}. If that has not taken effect, it still may.`];
+    case "unknown": return ["unknown", `Indeterminate. The ${kindOf(write)} may or may not take effect. Retry never applies it twice.`];
+    case "dropped": return ["unknown", `The page has given up the ${kindOf(write)}, which ${inConflict ? "may be the change that is shown above" : "may still take effect"}.`];
     case "conflict": return ["failed", `Failed, nothing was written: the key ${write.creates ? "already exists" : "has changed since it was read"}.`];
     case "failed": return ["failed", `Failed, nothing was written: ${write.message}.`];
     case "ok":

@@ -12,6 +12,7 @@ import dev.minos.testing.TakesLong;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -184,7 +185,7 @@ final class EditorIT {
         page.press(Keys.BACK_SPACE);
         page.awaitText("#outcome.ok", "Saved");
         page.putMeanwhile("said", "theirs");
-        assertEquals(List.of("theirs"), page.texts("#value"));
+        assertEquals(List.of("ab"), page.texts("#value"));
         assertFalse(page.texts("#outcome").toString().contains("Saved"));
     }
 
@@ -310,5 +311,79 @@ final class EditorIT {
 
         page.awaitText("#listing", "by prefix");
         browser.picture("ui-long-value");
+    }
+
+    @Test
+    void aKeyThatReturnsAfterItsDeletionOffersNoEmptyValue() {
+        page.edit("returns", "dear");
+        browser.run("window.confirm = () => true");
+        page.click("#delete");
+        page.awaitText("#outcome.ok", "Deleted");
+        browser.find("#value").click();
+        page.putMeanwhile("returns", "theirs");
+
+        page.awaitText("#conflict pre", "theirs");
+        assertFalse(page.isShown("#mine"));
+    }
+
+    @Test
+    void aCopyHasMyValueAfterAnotherPersonHasOverwrittenIt() throws Exception {
+        page.edit("shared", "mine");
+        browser.find("#key").click();
+        page.putMeanwhile("shared", "theirs");
+        page.saveAs("shared-copy");
+
+        page.awaitText("#outcome.ok", "Saved");
+        assertEquals("mine", page.valueOf("shared-copy"));
+    }
+
+    @Test
+    void aNewKeyThatExistsIsNotOpened() throws Exception {
+        page.edit("exists", "stored");
+        page.click("#new");
+        page.press("exists", Keys.TAB);
+        page.awaitText("#conflict p", "already exists");
+        page.press("mine");
+
+        assertEquals(List.of("mine"), page.texts("#value"));
+        savingConflictsWith("exists", "stored");
+    }
+
+    @Test
+    void aFailureIsScrolledIntoView() throws Exception {
+        page.edit("tall", "a line\n".repeat(40));
+        browser.size(1366, 625);
+        try {
+            page.putMeanwhile("tall", "theirs");
+            page.appendAndSave("mine");
+            page.awaitText("#outcome.failed", "nothing was written");
+
+            browser.await("document.querySelector('#outcome').getBoundingClientRect().bottom <= innerHeight + 1");
+            browser.picture("ui-failure-in-view");
+        } finally {
+            browser.size(1200, 900);
+        }
+    }
+
+    @Test
+    void typingIntoAPreviewSaysWhyNothingChanges() {
+        page.edit("large", "x".repeat(70_000));
+        browser.find("#value").click();
+        page.press("y");
+
+        page.awaitText("#outcome.failed", "preview");
+    }
+
+    @Test
+    void anEmptiedLastPageGivesWayToThePreviousOne() throws Exception {
+        IntStream.rangeClosed(0, 50).forEach(i -> page.put("paged/%02d".formatted(i), "v"));
+        page.edit("paged/50", "v");
+        page.open("paged/", "paged/50");
+        page.awaitText("#rows", "49");
+        page.click("#next");
+        page.awaitRows(List.of("50"));
+        cluster.acknowledged("DELETE", "/key/paged/50", "");
+
+        page.awaitText("#rows", "49");
     }
 }

@@ -163,7 +163,8 @@ final class UiIT {
         page.open("app/", "app/a");
         browser.run("document.activeElement.blur()");
         page.put("app/a", "live");
-        page.awaitText("#value", "live");
+        page.awaitText("#conflict pre", "live");
+        page.click("#theirs");
         browser.find("#value").sendKeys(" and mine");
         page.put("app/a", "theirs");
         page.click("#save");
