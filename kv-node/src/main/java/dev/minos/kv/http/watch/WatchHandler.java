@@ -30,6 +30,10 @@ import java.util.concurrent.Executor;
  */
 public final class WatchHandler implements AutoCloseable {
     private static final HttpString LAST_EVENT_ID = new HttpString("Last-Event-ID");
+    private static final HttpString HEARTBEAT = new HttpString("Minos-Heartbeat");
+    private static final Duration USUAL_HEARTBEAT = Duration.ofSeconds(5);
+    /** Only on request, because it multiplies the cost of an idle watch. */
+    private static final Duration FAST_HEARTBEAT = Duration.ofSeconds(1);
 
     private final List<KvGroup> groups;
     private final Watcher.Source source;
@@ -110,6 +114,11 @@ public final class WatchHandler implements AutoCloseable {
         }
         replies.mark(exchange, groups);
         replies.markCluster(exchange);
+        boolean wantsHeartbeat = "true".equals(Conditions.header(exchange, HEARTBEAT));
+        if (wantsHeartbeat) {
+            exchange.getResponseHeaders().put(HEARTBEAT, "true");
+        }
+        Duration heartbeat = wantsHeartbeat ? FAST_HEARTBEAT : USUAL_HEARTBEAT;
         if (exchange.getRequestMethod().equals(Methods.HEAD)) {
             exchange.getResponseHeaders().put(Headers.CONTENT_TYPE, EventStream.TYPE);
             exchange.getIoThread().execute(exchange::endExchange);
@@ -119,8 +128,8 @@ public final class WatchHandler implements AutoCloseable {
             if (exchange.isComplete()) {
                 return;
             }
-            Watcher watcher =
-                    new Watcher(source, new EventStream(exchange), wanted, skipped, new Ends(cursor, wantsEnds));
+            Watcher watcher = new Watcher(
+                    source, new EventStream(exchange), wanted, skipped, new Ends(cursor, wantsEnds), heartbeat);
             open.add(watcher);
             exchange.addExchangeCompleteListener((over, next) -> {
                 open.remove(watcher);

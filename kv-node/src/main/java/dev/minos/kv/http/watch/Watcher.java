@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Watcher {
     private static final Logger log = LoggerFactory.getLogger(Watcher.class);
-    private static final long MARK_NANOS = Duration.ofSeconds(5).toNanos();
+
     /** For memory. After that the watch ends, and the client resumes it, here or at another node. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
 
@@ -43,6 +43,7 @@ final class Watcher {
     private final EventStream stream;
     private final List<Subscription> groups;
     private final Ends ends;
+    private final long markNanos;
     /** Whether a task is queued, running or sending. Only that task changes the fields below. */
     private final AtomicBoolean busy = new AtomicBoolean(true);
 
@@ -54,7 +55,8 @@ final class Watcher {
     private @Nullable Share reserved;
 
     /** The watch begins with {@link #tellPlace}, so that a client that is cut off before its first event can resume. */
-    Watcher(Source source, EventStream stream, byte[] prefix, WatchCursor after, Ends ends) {
+    Watcher(Source source, EventStream stream, byte[] prefix, WatchCursor after, Ends ends, Duration heartbeat) {
+        this.markNanos = heartbeat.toNanos();
         this.ends = ends;
         this.source = source;
         this.stream = stream;
@@ -237,12 +239,12 @@ final class Watcher {
      * passed its last page.
      */
     void keepAlive() {
-        boolean isDue = System.nanoTime() - toldNanos >= MARK_NANOS;
+        boolean isDue = System.nanoTime() - toldNanos >= markNanos;
         if (!isDue && hasBeenChecked) {
             return;
         }
         if (!busy.compareAndSet(false, true)) {
-            stream.keepAlive(MARK_NANOS);
+            stream.keepAlive(markNanos);
             return;
         }
         hasBeenChecked = true;
