@@ -15,10 +15,18 @@
 
   <dependencies>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId></dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <!-- A class path that was written by hand for an earlier release lacks HttpCore, which lies beside this jar in lib/. -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive><manifestEntries><Class-Path>httpcore5-${httpcore.version}.jar</Class-Path></manifestEntries></archive>
+        </configuration>
+      </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>

@@ -243,6 +243,7 @@ final class ArchitectureTest {
                         "java..",
                         "javax.net.ssl..",
                         "org.jspecify..",
+                        "org.apache.hc.core5..",
                         "com.fasterxml.jackson.core..")
                 .check(CLASSES);
     }

@@ -1,22 +1,20 @@
 package dev.minos.kv.client;
 
 import dev.minos.kv.client.internal.call.ClientJson;
+import dev.minos.kv.client.internal.call.Head;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpHeaders;
-import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** What a node answered, and what that means: the only place in the client that decides it. */
 record Answer(
-        int status,
-        HttpHeaders headers,
-        byte[] body,
-        @Nullable Map<String, @Nullable Object> json) {
+        int status, Head headers, byte[] body, @Nullable Map<String, @Nullable Object> json) {
+    private static final Pattern VERSION = Pattern.compile("\"\\d{1,18}\"");
     private static final Set<String> REJECTIONS =
             Set.of("quota_exceeded", "lease_not_found", "lease_full", "value_too_large", "transaction_too_large");
 
@@ -34,20 +32,19 @@ record Answer(
         FINAL
     }
 
-    static Answer of(HttpResponse<byte[]> response) {
+    static Answer of(Head head, byte[] body) {
         Map<String, @Nullable Object> json = null;
-        boolean isJson = response.headers()
-                .firstValue("Content-Type")
+        boolean isJson = head.header("Content-Type")
                 .filter(type -> type.startsWith("application/json"))
                 .isPresent();
         if (isJson) {
             try {
-                json = ClientJson.read(response.body());
+                json = ClientJson.read(body);
             } catch (IOException notOurs) {
                 // Some other program answers at this address; its status is all there is.
             }
         }
-        return new Answer(response.statusCode(), response.headers(), response.body(), json);
+        return new Answer(head.status(), head, body, json);
     }
 
     Meaning meaning(Call.Need.Effect effect) {
@@ -56,7 +53,7 @@ record Answer(
         boolean isRefusal = status == 412 && error().equals("condition_failed");
         if (status >= 200 && status < 300 || isAbsence || isRefusal) {
             // Some programs say yes to everything, or have the same words.
-            return headers.firstValue("Minos-Node").isPresent() ? Meaning.RESULT : Meaning.TRY_AGAIN;
+            return headers.header("Minos-Node").isPresent() ? Meaning.RESULT : Meaning.TRY_AGAIN;
         }
         if (isRejection()) {
             return Meaning.REJECTED;
@@ -70,7 +67,7 @@ record Answer(
     private boolean isRejection() {
         return REJECTIONS.contains(error())
                 && isDefinite()
-                && headers.firstValue("Minos-Node").isPresent();
+                && headers.header("Minos-Node").isPresent();
     }
 
     /** The fields of the body; none where it is no JSON object. */
@@ -79,15 +76,15 @@ record Answer(
     }
 
     boolean isRepeated() {
-        return headers.firstValue("Minos-Repeated").isPresent();
+        return headers.header("Minos-Repeated").isPresent();
     }
 
     long flags() {
-        return Long.parseUnsignedLong(headers.firstValue("Minos-Flags").orElse("0"));
+        return Long.parseUnsignedLong(headers.header("Minos-Flags").orElse("0"));
     }
 
     long lease() {
-        return headers.firstValueAsLong("Minos-Lease").orElse(0);
+        return Long.parseLong(headers.header("Minos-Lease").orElse("0"));
     }
 
     /** Whether the node says that the request certainly had no effect. What is not said is not assumed. */
@@ -109,7 +106,7 @@ record Answer(
     @Nullable
     URI location() {
         try {
-            return headers.firstValue("Location").map(URI::create).orElse(null);
+            return headers.header("Location").map(URI::create).orElse(null);
         } catch (IllegalArgumentException e) {
             return null;
         }
@@ -117,14 +114,14 @@ record Answer(
 
     /** {@code "117"}, as an entity tag is written; 0 where there is none. */
     long version() {
-        String tag = headers.firstValue("ETag").orElse("");
-        return tag.matches("\"\\d{1,18}\"") ? Long.parseLong(tag.substring(1, tag.length() - 1)) : 0;
+        String tag = headers.header("ETag").orElse("");
+        return VERSION.matcher(tag).matches() ? Long.parseLong(tag.substring(1, tag.length() - 1)) : 0;
     }
 
     @Nullable
     Instant expires() {
         try {
-            return headers.firstValue("Minos-Expires").map(Instant::parse).orElse(null);
+            return headers.header("Minos-Expires").map(Instant::parse).orElse(null);
         } catch (DateTimeParseException e) {
             return null;
         }

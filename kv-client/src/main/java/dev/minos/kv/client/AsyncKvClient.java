@@ -1,14 +1,8 @@
 package dev.minos.kv.client;
 
 import dev.minos.kv.client.internal.call.ClientJson;
-import dev.minos.kv.client.internal.call.ConnectQueue;
-import dev.minos.kv.client.internal.call.Connections;
-import dev.minos.kv.client.internal.call.Endpoints;
-import dev.minos.kv.client.internal.call.ExpectedCluster;
-import dev.minos.kv.client.internal.call.Lanes;
+import dev.minos.kv.client.internal.call.Request;
 import dev.minos.kv.client.internal.call.Settings;
-import java.net.URI;
-import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,30 +10,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The asynchronous interface of {@link KvClient}, which documents the guarantees. Futures fail only with a
- * {@link KvException}. They are completed by threads of the HTTP client, which must not be blocked: continue with the
- * future's {@code …Async} methods for anything but brief work. Thread-safe.
+ * {@link KvException}. Any number of calls may be pending: 128 are in progress at a time, and the others wait in their order.
+ * That wait counts towards a call's deadline, and a write that is too late to be sent fails definitely.
+ *
+ * <p>Futures are completed by the threads that run these calls, which must not be blocked: continue with the future's
+ * {@code …Async} methods for anything but brief work. Thread-safe.
  */
 public final class AsyncKvClient {
+    private final ClientContext context;
     private final Settings settings;
-    private final Connections http;
-    private final Endpoints endpoints;
-    private final ExpectedCluster expected;
-    private final Lanes lanes = new Lanes();
-    private final Leases leases;
-    private final Map<URI, ConnectQueue> connectQueues = new ConcurrentHashMap<>();
+    private final Mode mode;
 
-    AsyncKvClient(Settings settings, Connections http) {
-        this.settings = settings;
-        this.http = http;
-        this.endpoints = new Endpoints(settings.endpoints());
-        this.expected = new ExpectedCluster(settings, http, endpoints);
-        this.leases = new Leases(this);
+    /** Where the calls run. */
+    enum Mode {
+        /** On the caller's thread, so that each future is complete when it is returned. */
+        CALLER,
+        QUEUE,
+        /** In the queue of the renewals, which also serves the releases of a client that is closing. */
+        RENEWAL
+    }
+
+    AsyncKvClient(ClientContext context, Mode mode) {
+        this.context = context;
+        this.settings = context.settings;
+        this.mode = mode;
     }
 
     /** Reads a key at the client's default level; empty when it is absent. */
@@ -83,7 +82,7 @@ public final class AsyncKvClient {
     /** @param attempt the time limit for one node before another one is tried */
     CompletableFuture<WriteResult> write(Write write, Duration deadline, Duration attempt) {
         return plain(send(
-                        new Mutation(write::request, Call.Need.Effect.WRITES, write.key(), write.toString()),
+                        new Mutation(write.request(), Call.Need.Effect.WRITES, write.key(), write.toString()),
                         deadline,
                         attempt)
                 .thenApply(answer -> answer.written(write.key())));
@@ -91,15 +90,9 @@ public final class AsyncKvClient {
 
     /** Sends a request that changes something, with an idempotency key. */
     CompletableFuture<Answer> send(Mutation mutation, Duration deadline, Duration attempt) {
-        Lanes.Lane lane = lanes.take();
-        String key = lane.nextKey();
         Call.Need need = new Call.Need(
-                origin -> settings.authorize(mutation.request().apply(origin)).header("Idempotency-Key", key),
-                mutation.effect(),
-                Call.Need.Wanted.LEADER,
-                mutation.key(),
-                mutation.what());
-        return new Call(this, attempt, deadline, need).begin().whenComplete((answer, failure) -> lanes.giveBack(lane));
+                mutation.request(), mutation.effect(), Call.Need.Wanted.LEADER, mutation.key(), mutation.what());
+        return call(need, deadline, attempt);
     }
 
     private <T> CompletableFuture<T> send(Mutation mutation, Function<Answer, T> result) {
@@ -135,7 +128,7 @@ public final class AsyncKvClient {
 
     /** See {@link KvClient#holdLease(Duration, Bytes)}. */
     public CompletableFuture<SharedLease> holdLease(Duration ttl, @Nullable Bytes key) {
-        return plain(leases.grant(ttl, key));
+        return plain(context.leases.grant(this, ttl, key));
     }
 
     /** See {@link KvClient#grantLease}. */
@@ -200,7 +193,7 @@ public final class AsyncKvClient {
      * exists. See {@link KvClient#lease}.
      */
     public CompletableFuture<Optional<Lease>> lease(Bytes key, Bytes value, Duration ttl) {
-        return plain(leases.acquire(key, value, ttl));
+        return plain(context.leases.acquire(this, key, value, ttl));
     }
 
     /** A later stage would show those who go on from it a {@link CompletionException} around what they look for. */
@@ -221,8 +214,7 @@ public final class AsyncKvClient {
 
     private Call.Need reading(String path, String accept, Level level, @Nullable Bytes key, String what) {
         return new Call.Need(
-                origin -> settings.authorize(
-                        HttpRequest.newBuilder(origin.resolve(path)).header("Accept", accept)),
+                Request.of("GET", path).with("Accept", accept),
                 Call.Need.Effect.READS,
                 level == Level.STALE ? Call.Need.Wanted.ANY : Call.Need.Wanted.LEADER,
                 key,
@@ -230,40 +222,16 @@ public final class AsyncKvClient {
     }
 
     private CompletableFuture<Answer> call(Call.Need need) {
-        return new Call(this, settings.attempt(), settings.deadline(), need).begin();
+        return call(need, settings.deadline(), settings.attempt());
     }
 
-    /** The request of a watch, which gets a stream instead of one response. */
-    HttpRequest watchRequest(URI origin, Bytes prefix, @Nullable String cursor) {
-        HttpRequest.Builder request =
-                settings.authorize(HttpRequest.newBuilder(origin.resolve("/watch?prefix=" + prefix.percentEncoded()))
-                        .header("Accept", "text/event-stream"));
-        return cursor == null
-                ? request.build()
-                : request.header("Last-Event-ID", cursor).build();
-    }
-
-    Connections http() {
-        return http;
-    }
-
-    ConnectQueue connectQueue(URI origin) {
-        return connectQueues.computeIfAbsent(origin, unused -> new ConnectQueue(http.executor()));
-    }
-
-    Endpoints endpoints() {
-        return endpoints;
-    }
-
-    ExpectedCluster expected() {
-        return expected;
-    }
-
-    Settings settings() {
-        return settings;
-    }
-
-    void close() {
-        leases.close();
+    private CompletableFuture<Answer> call(Call.Need need, Duration deadline, Duration attempt) {
+        Call call = new Call(context, attempt, deadline, need);
+        if (mode == Mode.RENEWAL) {
+            return context.renewals.submit(call);
+        }
+        context.requireOpen();
+        CallQueue queue = need.effect() == Call.Need.Effect.EXTENDS ? context.renewals : context.calls;
+        return mode == Mode.CALLER ? queue.run(call) : queue.submit(call);
     }
 }

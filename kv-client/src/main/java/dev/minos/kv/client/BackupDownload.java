@@ -5,12 +5,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 /** Copies the body of {@code GET /backup}, whose last 32 bytes are the SHA-256 of the rest. One thread. */
 final class BackupDownload {
@@ -18,19 +14,16 @@ final class BackupDownload {
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final String node;
-    private final InputStream body;
-    private final Duration silence;
-    private final Executor executor;
-    private volatile long readingSinceNanos;
-    private volatile boolean isReading;
-    private volatile boolean isOver;
+    private final Body body;
 
-    /** @param silence how long the node may send nothing */
-    BackupDownload(String node, InputStream body, Duration silence, Executor executor) {
+    /** Reads as {@link InputStream#read(byte[], int, int)} does, but not without end. */
+    interface Body {
+        int read(byte[] buffer, int offset, int length) throws IOException;
+    }
+
+    BackupDownload(String node, Body body) {
         this.node = node;
         this.body = body;
-        this.silence = silence;
-        this.executor = executor;
     }
 
     /**
@@ -42,21 +35,18 @@ final class BackupDownload {
         byte[] buffer = new byte[CHECKSUM_BYTES + BUFFER_BYTES];
         int held = 0;
         long bytes = 0;
-        watch();
-        try (body) {
-            for (int count = read(buffer, held); count >= 0; count = read(buffer, held)) {
-                bytes += count;
-                held += count;
-                // The last 32 bytes seen may be the checksum; they are written only once it has matched.
-                int payload = Math.max(0, held - CHECKSUM_BYTES);
-                digest.update(buffer, 0, payload);
-                out.write(buffer, 0, payload);
-                held -= payload;
-                System.arraycopy(buffer, payload, buffer, 0, held);
-            }
-        } finally {
-            isOver = true;
+
+        for (int count = read(buffer, held); count >= 0; count = read(buffer, held)) {
+            bytes += count;
+            held += count;
+            // The last 32 bytes seen may be the checksum; they are written only once it has matched.
+            int payload = Math.max(0, held - CHECKSUM_BYTES);
+            digest.update(buffer, 0, payload);
+            out.write(buffer, 0, payload);
+            held -= payload;
+            System.arraycopy(buffer, payload, buffer, 0, held);
         }
+
         byte[] checksum = Arrays.copyOf(buffer, held);
         if (!Arrays.equals(checksum, digest.digest())) {
             throw new UnavailableException("the backup from " + node + " is incomplete or damaged");
@@ -67,27 +57,11 @@ final class BackupDownload {
     }
 
     private int read(byte[] buffer, int offset) {
-        readingSinceNanos = System.nanoTime();
-        isReading = true;
+
         try {
             return body.read(buffer, offset, BUFFER_BYTES);
         } catch (IOException e) {
             throw new UnavailableException("the backup from " + node + " was cut short");
-        } finally {
-            isReading = false;
-        }
-    }
-
-    /** The JDK's request timeout ends with the headers, so a silent body is closed from here. */
-    private void watch() {
-        if (isReading && System.nanoTime() - readingSinceNanos > silence.toNanos()) {
-            try {
-                body.close();
-            } catch (IOException e) {
-                // The reader reports the broken backup.
-            }
-        } else if (!isOver) {
-            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, executor).execute(this::watch);
         }
     }
 

@@ -1,32 +1,24 @@
 package dev.minos.kv.client;
 
-import dev.minos.kv.client.internal.call.Connections;
 import dev.minos.kv.client.internal.call.Endpoints;
+import dev.minos.kv.client.internal.call.Exchange;
 import dev.minos.kv.client.internal.call.ExpectedCluster;
-import java.io.EOFException;
-import java.net.ConnectException;
-import java.net.SocketException;
+import dev.minos.kv.client.internal.call.Head;
+import dev.minos.kv.client.internal.call.Lanes;
+import dev.minos.kv.client.internal.call.Request;
+import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +26,10 @@ import org.jspecify.annotations.Nullable;
  * is safe for every request that comes here, because reads change nothing and writes carry an idempotency key.
  *
  * <p>While a node is silent, the next one is asked too, and the first result counts. A node has one attempt at a time. A call
- * fails only when no attempt is open, because an open one may still succeed. Any thread; each {@link #step} holds the lock.
+ * fails only when no attempt is open, because an open one may still succeed.
+ *
+ * <p>The thread that {@linkplain #run runs} the call makes the attempts. Only an attempt beside a silent one takes another
+ * thread, and its result frees the first by closing that one's connection. Each {@link #step} holds the lock.
  */
 final class Call {
     private static final int MOST_HOPS = 3;
@@ -48,10 +43,13 @@ final class Call {
     /** A larger body may still be on its way, and a copy for another node would slow it down. */
     private static final long SMALL_BODY_BYTES = 64 << 10;
 
+    /** How soon a call that pauses notices that its client is closed. */
+    private static final long CLOSE_CHECK_MILLIS = 100;
+
     private static final long FIRST_PAUSE_MILLIS = 20;
     private static final long LONGEST_PAUSE_MILLIS = 500;
 
-    private final Connections http;
+    private final ClientContext context;
     private final Endpoints endpoints;
     private final ExpectedCluster expected;
     private final Duration attempt;
@@ -66,6 +64,11 @@ final class Call {
     /** Null once it has ended or was passed over. */
     private @Nullable Attempt latest;
 
+    /** The attempt of the thread that runs the call; null while that thread is free. */
+    private @Nullable Attempt own;
+
+    private Request request;
+
     /** Once set, no further attempt begins, and this is the outcome unless an open one has a result. */
     private @Nullable Supplier<KvException> lastResort;
 
@@ -79,17 +82,16 @@ final class Call {
     private int failures;
     private String lastTrouble = "no node responded";
 
-    private record Attempt(URI origin, int hops, CompletableFuture<HttpResponse<byte[]>> exchange) {}
+    private record Attempt(URI origin, int hops, Exchange exchange) {}
 
     /**
      * What is asked.
      *
-     * @param at the request for a node
      * @param key the one it is about, null when it is about several
      * @param what in words, for the sentence of a failure
      */
     record Need(
-            Function<URI, HttpRequest.Builder> at,
+            Request request,
             Effect effect,
             Wanted wanted,
             @Nullable Bytes key,
@@ -109,10 +111,11 @@ final class Call {
         }
     }
 
-    Call(AsyncKvClient client, Duration attempt, Duration deadline, Need need) {
-        this.http = client.http();
-        this.endpoints = client.endpoints();
-        this.expected = client.expected();
+    Call(ClientContext context, Duration attempt, Duration deadline, Need need) {
+        this.context = context;
+        this.endpoints = context.endpoints;
+        this.expected = context.expected;
+        this.request = context.settings.authorize(need.request());
         this.attempt = attempt;
         this.need = need;
         this.deadlineNanos = System.nanoTime() + deadline.toNanos();
@@ -120,52 +123,93 @@ final class Call {
         this.silenceNanos = Math.min(SILENCE.toNanos(), Math.min(attempt.toNanos(), deadline.toNanos()) / 4);
     }
 
-    /** The client's own threads, later: those that an application shares may all be busy with its work. */
-    static Executor after(Connections http, Duration pause) {
-        return CompletableFuture.delayedExecutor(pause.toNanos(), TimeUnit.NANOSECONDS, http.executor());
-    }
-
     /** Fails with a {@link KvException} only. */
-    CompletableFuture<Answer> begin() {
-        sendAfterSurvey(
-                () -> need.wanted() == Need.Wanted.LEADER ? endpoints.leaderFirst(need.key()) : endpoints.nearest());
+    CompletableFuture<Answer> result() {
         return result;
     }
 
-    private void sendAfterSurvey(Supplier<URI> origin) {
-        expected.surveyed(Duration.ofNanos(deadlineNanos - System.nanoTime()))
-                .thenRun(() -> step(() -> send(origin.get(), 0)));
+    long leftNanos() {
+        return deadlineNanos - System.nanoTime();
     }
 
-    /** Runs one step under the lock. The caller's continuations and the cancellations run outside it. */
-    private void step(Runnable step) {
-        Runnable ending;
-        List<Attempt> abandoned;
-        synchronized (this) {
-            if (end != null) {
-                return;
-            }
-            try {
-                step.run();
-            } catch (RuntimeException bug) {
-                end = () -> result.completeExceptionally(bug);
-            }
-            if (end == null && lastResort != null && open.isEmpty()) {
-                KvException failure = lastResort.get();
-                end = () -> result.completeExceptionally(failure);
-            }
-            ending = end;
-            abandoned = List.copyOf(open.values());
+    /** Completes the result on this thread. */
+    void run() {
+        // Behind a long queue, calls would otherwise be sent just before their deadline, and all end as indeterminate.
+        if (leftNanos() < 2 * silenceNanos) {
+            abort("it waited behind too many other calls of this client");
         }
-        if (ending != null) {
-            abandoned.forEach(each -> each.exchange().cancel(true));
-            ending.run();
+        Lanes.Lane lane = need.effect() == Need.Effect.READS ? null : context.lanes.take();
+        step(() -> begin(lane));
+        for (Attempt next = awaitOwn(); next != null; next = awaitOwn()) {
+            perform(next);
         }
+        if (lane != null) {
+            context.lanes.giveBack(lane);
+        }
+        Objects.requireNonNull(end).run();
+    }
+
+    private void begin(Lanes.@Nullable Lane lane) {
+        request = request.with("Idempotency-Key", lane == null ? null : lane.nextKey());
+        sendAfterSurvey(
+                () -> need.wanted() == Need.Wanted.LEADER ? endpoints.leaderFirst(need.key()) : endpoints.nearest());
+    }
+
+    /** Returns the next attempt for the thread that runs the call, or null when the call has ended. */
+    private synchronized @Nullable Attempt awaitOwn() {
+        while (end == null) {
+            if (Thread.currentThread().isInterrupted()) {
+                abort("the caller was interrupted");
+            } else if (context.http.isClosed()) {
+                abort("the client was closed");
+            } else if (own != null) {
+                return own;
+            } else {
+                try {
+                    wait(CLOSE_CHECK_MILLIS);
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+        }
+        return null;
+    }
+
+    private synchronized void abort(String why) {
+        for (Attempt each : open.values()) {
+            each.exchange().close();
+            mayHaveHappened |= each.exchange().mayHaveArrived();
+        }
+        open.clear();
+        lastTrouble = why;
+        step(this::giveUp);
+    }
+
+    private void sendAfterSurvey(Supplier<URI> origin) {
+        expected.surveyed(Duration.ofNanos(leftNanos())).thenRun(() -> step(() -> send(origin.get(), 0)));
+    }
+
+    private synchronized void step(Runnable step) {
+        if (end != null) {
+            return;
+        }
+        try {
+            step.run();
+        } catch (RuntimeException bug) {
+            end = () -> result.completeExceptionally(bug);
+        }
+        if (end == null && lastResort != null && open.isEmpty()) {
+            KvException failure = lastResort.get();
+            end = () -> result.completeExceptionally(failure);
+        }
+        if (end != null) {
+            open.values().forEach(each -> each.exchange().close());
+        }
+        notifyAll();
     }
 
     private void send(URI origin, int hops) {
-        long leftNanos = deadlineNanos - System.nanoTime();
-        if (lastResort != null || leftNanos <= (failures == 0 ? 0 : leastNanos) || result.isDone()) {
+        if (lastResort != null || leftNanos() <= (failures == 0 ? 0 : leastNanos)) {
             giveUp();
             return;
         }
@@ -184,44 +228,33 @@ final class Call {
             tryAgain(origin);
             return;
         }
-        HttpRequest request = expected.restrict(need.at().apply(origin), cluster)
-                .timeout(Duration.ofNanos(Math.min(leftNanos, attempt.toNanos())))
-                .build();
-        Attempt sent = new Attempt(origin, hops, http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()));
+        Attempt sent = new Attempt(origin, hops, context.http.exchange(origin, expected.restrict(request, cluster)));
         open.put(origin, sent);
         latest = sent;
-        // The request's own time ends when the headers are there, and a link may fail behind them.
-        // It ends first, since it knows whether there was a connection.
-        sent.exchange()
-                .copy()
-                .orTimeout(leftNanos + GRACE.toNanos(), TimeUnit.NANOSECONDS)
-                .whenCompleteAsync(
-                        (response, failure) -> {
-                            sent.exchange().cancel(true);
-                            step(() -> ended(sent, response, failure));
-                        },
-                        this::outsideLock);
-        long bodyBytes = request.bodyPublisher()
-                .map(HttpRequest.BodyPublisher::contentLength)
-                .orElse(0L);
-        if (bodyBytes <= SMALL_BODY_BYTES) {
-            sent.exchange()
-                    .thenApply(response -> false)
-                    .completeOnTimeout(true, silenceNanos, TimeUnit.NANOSECONDS)
-                    .thenAccept(isSilent -> {
-                        if (isSilent) {
-                            http.executor().execute(() -> step(() -> passOver(sent)));
-                        }
-                    });
+        if (own == null) {
+            own = sent;
+        } else {
+            context.threads.execute(() -> perform(sent));
         }
     }
 
-    /** An exchange that has ended already would otherwise begin its step within the one that sent it. */
-    private void outsideLock(Runnable task) {
-        if (Thread.holdsLock(this)) {
-            http.executor().execute(task);
-        } else {
-            task.run();
+    /** Blocks until the attempt has ended. It runs outside the lock. */
+    private void perform(Attempt sent) {
+        Future<?> silence = need.request().bodyBytes() > SMALL_BODY_BYTES
+                ? CompletableFuture.completedFuture(null)
+                : context.threads.after(Duration.ofNanos(silenceNanos), () -> step(() -> passOver(sent)));
+        try {
+            Head head = sent.exchange().send(Duration.ofNanos(Math.min(leftNanos(), attempt.toNanos())));
+            Answer answer = Answer.of(head, sent.exchange().readAll(GRACE.plusNanos(leftNanos())));
+            step(() -> answered(sent, answer, ended(sent)));
+        } catch (IOException | RuntimeException e) {
+            // Neither an interrupt nor the client's end is the node's fault; awaitOwn reports them.
+            if (!Thread.currentThread().isInterrupted() && !context.http.isClosed()) {
+                step(() -> unanswered(sent, e, ended(sent)));
+            }
+        } finally {
+            silence.cancel(false);
+            sent.exchange().close();
         }
     }
 
@@ -233,23 +266,17 @@ final class Call {
         }
     }
 
-    /** Only the latest attempt leads to another one, so that a call has one sequence of attempts. */
-    private void ended(Attempt ended, @Nullable HttpResponse<byte[]> response, @Nullable Throwable failure) {
+    /** Returns whether it was the latest attempt. Only that leads to another, so that a call has one sequence of attempts. */
+    private boolean ended(Attempt ended) {
         open.remove(ended.origin());
+        if (ended.equals(own)) {
+            own = null;
+        }
         boolean isLatest = ended.equals(latest);
         if (isLatest) {
             latest = null;
         }
-        if (response != null) {
-            answered(ended, Answer.of(response), isLatest);
-            return;
-        }
-        unanswered(ended.origin(), Objects.requireNonNull(failure));
-        if (isLatest) {
-            tryAgain(ended.origin());
-        } else {
-            endpoints.after(ended.origin());
-        }
+        return isLatest;
     }
 
     private void answered(Attempt ended, Answer answer, boolean isLatest) {
@@ -259,8 +286,12 @@ final class Call {
             case RESULT -> {
                 if (isLatest) {
                     // The next call does not begin with the nodes that were slower.
-                    open.keySet().forEach(endpoints::after);
+                    for (URI slower : open.keySet()) {
+                        endpoints.failed(slower, "it was silent while " + origin + " responded");
+                        endpoints.after(slower);
+                    }
                 }
+                endpoints.served(origin);
                 remember(origin, answer);
                 end = () -> result.complete(answer);
             }
@@ -272,6 +303,7 @@ final class Call {
             case TRY_AGAIN -> {
                 mayHaveHappened |= !answer.isDefinite();
                 lastTrouble = origin + " responded: " + answer.message();
+                endpoints.failed(origin, answer.message());
                 if (isLatest) {
                     tryAgain(origin);
                 }
@@ -291,7 +323,7 @@ final class Call {
         if (need.wanted() != Need.Wanted.LEADER) {
             return;
         }
-        if (key != null && answer.headers().firstValue("Minos-Group").isPresent()) {
+        if (key != null && answer.headers().header("Minos-Group").isPresent()) {
             endpoints.leads(origin, key);
         } else {
             endpoints.leads(origin);
@@ -323,38 +355,20 @@ final class Call {
                 : new RequestRefusedException(answer.status(), answer.error(), answer.message());
     }
 
-    private void unanswered(URI origin, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        mayHaveHappened |= !Connections.isUnsent(cause);
-        lastTrouble = origin + ": " + trouble(cause);
-        if (cause instanceof SSLException
-                && !isCut(cause)
-                && untrusted.add(origin)
-                && untrusted.size() >= endpoints.size()) {
+    private void unanswered(Attempt ended, Exception failure, boolean isLatest) {
+        URI origin = ended.origin();
+        String trouble = ended.exchange().trouble(failure);
+        mayHaveHappened |= ended.exchange().mayHaveArrived();
+        lastTrouble = origin + ": " + trouble;
+        endpoints.failed(origin, trouble);
+        if (Exchange.isRejection(failure) && untrusted.add(origin) && untrusted.size() >= endpoints.size()) {
             giveUp();
         }
-    }
-
-    /** A connection that ends amid the handshake, as one to a balancer without a node does: the next one may not. */
-    private static boolean isCut(Throwable handshake) {
-        return handshake.getCause() instanceof EOFException || handshake.getCause() instanceof SocketException;
-    }
-
-    static String trouble(Throwable cause) {
-        if (cause instanceof HttpConnectTimeoutException) {
-            return "connect timed out";
+        if (isLatest) {
+            tryAgain(origin);
+        } else {
+            endpoints.after(origin);
         }
-        if (cause instanceof HttpTimeoutException) {
-            return "request timed out";
-        }
-        if (cause instanceof ConnectException || cause instanceof UnresolvedAddressException) {
-            return "connection failed";
-        }
-        String message = cause.getMessage();
-        return cause instanceof SSLException
-                ? "TLS: " + message
-                : message == null ? cause.getClass().getSimpleName() : message;
     }
 
     private void tryAgain(URI origin) {
@@ -369,18 +383,18 @@ final class Call {
         URI next = notAwaited(candidate);
         failures++;
         if (failures < endpoints.size()) {
-            http.executor().execute(() -> sendAfterSurvey(() -> next));
+            context.threads.after(Duration.ZERO, () -> sendAfterSurvey(() -> next));
             return;
         }
         int round = failures / endpoints.size();
         long longest = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(round, 5));
         long pause = ThreadLocalRandom.current().nextLong(longest / 2, longest + 1);
-        long left = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
+        long left = TimeUnit.NANOSECONDS.toMillis(leftNanos());
         if (left <= 0) {
             giveUp();
             return;
         }
-        after(http, Duration.ofMillis(Math.min(pause, left))).execute(() -> sendAfterSurvey(() -> next));
+        context.threads.after(Duration.ofMillis(Math.min(pause, left)), () -> sendAfterSurvey(() -> next));
     }
 
     /** The first node from this one on that has no open attempt, if there is any. */

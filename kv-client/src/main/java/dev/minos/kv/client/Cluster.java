@@ -1,15 +1,14 @@
 package dev.minos.kv.client;
 
-import dev.minos.kv.client.internal.call.ClientJson;
 import dev.minos.kv.client.internal.call.Endpoints;
+import dev.minos.kv.client.internal.call.Exchange;
 import dev.minos.kv.client.internal.call.ExpectedCluster;
+import dev.minos.kv.client.internal.call.Head;
+import dev.minos.kv.client.internal.call.Request;
 import dev.minos.kv.client.internal.call.Settings;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -22,8 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,11 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Cluster {
     private static final Duration PAUSE = Duration.ofMillis(100);
-    private static final int ERROR_BYTES = 64 << 10;
 
-    private final AsyncKvClient client;
+    private final ClientContext client;
 
-    Cluster(AsyncKvClient client) {
+    Cluster(ClientContext client) {
         this.client = client;
     }
 
@@ -58,7 +54,8 @@ public final class Cluster {
 
     /** Queries one member once; the result is empty when it does not respond. */
     public CompletableFuture<Optional<ClusterStatus>> status(ClusterStatus.Member member) {
-        String scheme = client.endpoints().nearest().getScheme();
+        client.requireOpen();
+        String scheme = client.endpoints.nearest().getScheme();
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
@@ -68,11 +65,14 @@ public final class Cluster {
                         return Optional.empty();
                     }
                 },
-                client.http().executor());
+                client.threads);
     }
 
     private ClusterStatus statusAt(URI origin) throws IOException {
-        Answer answer = Answer.of(get(origin, "/status", HttpResponse.BodyHandlers.ofByteArray()));
+        Answer answer;
+        try (Opened opened = get(origin, "/status")) {
+            answer = opened.answer(attempt());
+        }
         Map<String, @Nullable Object> json = answer.json();
         if (answer.status() != 200 || json == null || !json.containsKey("members")) {
             throw failure(answer);
@@ -139,29 +139,31 @@ public final class Cluster {
      */
     public Backup backup(OutputStream out, Level level) throws IOException {
         if (level == Level.STALE) {
-            Backup copied = atAnyNode("a backup", "", origin -> openBackup(origin, "/backup?level=stale"))
-                    .copyTo(out);
+            Backup copied = copy(atAnyNode("a backup", "", origin -> openBackup(origin, "/backup?level=stale")), out);
             return new Backup(copied.node(), copied.bytes(), copied.sha256(), true);
         }
         String advice = ". If a majority is lost for good, a survivor gives a backup at the level stale"
                 + " (minos kv backup FILE --level stale)";
-        return atAnyNode("a backup", advice, origin -> openBackup(origin, "/backup"))
-                .copyTo(out);
+        return copy(atAnyNode("a backup", advice, origin -> openBackup(origin, "/backup")), out);
     }
 
-    private BackupDownload openBackup(URI origin, String path) throws IOException {
-        HttpResponse<InputStream> response = get(origin, path, HttpResponse.BodyHandlers.ofInputStream());
-        Optional<String> node = response.headers().firstValue("Minos-Node");
-        if (response.statusCode() == 200 && node.isPresent()) {
+    private Backup copy(Opened backup, OutputStream out) throws IOException {
+        try (backup) {
+            Duration silence = client.settings.deadline();
             return new BackupDownload(
-                    node.get(),
-                    response.body(),
-                    client.settings().deadline(),
-                    client.http().executor());
+                            backup.head().header("Minos-Node").orElseThrow(),
+                            (buffer, offset, length) -> backup.exchange().read(buffer, offset, length, silence))
+                    .copyTo(out);
         }
-        try (InputStream body = response.body()) {
-            Answer answer = await(CompletableFuture.supplyAsync(
-                    () -> errorOf(response, body), client.http().executor()));
+    }
+
+    private Opened openBackup(URI origin, String path) throws IOException {
+        Opened opened = get(origin, path);
+        if (opened.head().status() == 200 && opened.head().header("Minos-Node").isPresent()) {
+            return opened;
+        }
+        try (opened) {
+            Answer answer = opened.answer(attempt());
             if (answer.error().equals("no_such_path")) {
                 throw new IOException("it runs an older build without backups");
             }
@@ -172,12 +174,19 @@ public final class Cluster {
         }
     }
 
-    private static Answer errorOf(HttpResponse<?> response, InputStream body) {
-        try {
-            byte[] text = body.readNBytes(ERROR_BYTES);
-            return new Answer(response.statusCode(), response.headers(), text, ClientJson.read(text));
-        } catch (IOException notOurs) {
-            return new Answer(response.statusCode(), response.headers(), new byte[0], null);
+    /** A response whose body is still to be read. */
+    private record Opened(Exchange exchange, Head head) implements AutoCloseable {
+        Answer answer(Duration limit) throws IOException {
+            try {
+                return Answer.of(head, exchange.readAll(limit));
+            } catch (IOException e) {
+                throw new IOException(exchange.trouble(e), e);
+            }
+        }
+
+        @Override
+        public void close() {
+            exchange.close();
         }
     }
 
@@ -189,35 +198,29 @@ public final class Cluster {
         return new IOException(answer.message());
     }
 
-    private <T> HttpResponse<T> get(URI origin, String path, HttpResponse.BodyHandler<T> body) throws IOException {
-        ExpectedCluster expected = client.expected();
+    private Opened get(URI origin, String path) throws IOException {
+        ExpectedCluster expected = client.expected;
         expected.surveyed(attempt()).join();
         String cluster = expected.current();
         if (expected.excludes(origin, cluster)) {
             throw new IOException("skipped");
         }
-        HttpRequest.Builder request = client.settings()
-                .authorize(HttpRequest.newBuilder(origin.resolve(path)).timeout(attempt()));
-        HttpResponse<T> response = await(
-                client.http().sendAsync(expected.restrict(request, cluster).build(), body));
-        expected.heard(origin, response.headers());
-        return response;
+        Request request = expected.restrict(client.settings.authorize(Request.of("GET", path)), cluster);
+        Exchange exchange = client.http.exchange(origin, request);
+        try {
+            Head head = exchange.send(attempt());
+            expected.heard(origin, head);
+            return new Opened(exchange, head);
+        } catch (IOException e) {
+            try (exchange) {
+                throw new IOException(exchange.trouble(e), e);
+            }
+        }
     }
 
     private Duration attempt() {
-        Settings settings = client.settings();
+        Settings settings = client.settings;
         return settings.attempt().compareTo(settings.deadline()) < 0 ? settings.attempt() : settings.deadline();
-    }
-
-    private <T> T await(CompletableFuture<T> exchange) throws IOException {
-        try {
-            return exchange.copy()
-                    .orTimeout(attempt().toNanos(), TimeUnit.NANOSECONDS)
-                    .join();
-        } catch (CompletionException e) {
-            exchange.cancel(true);
-            throw new IOException(Call.trouble(e.getCause() == null ? e : e.getCause()), e);
-        }
     }
 
     private interface Attempt<T> {
@@ -225,12 +228,13 @@ public final class Cluster {
     }
 
     private <T> T atAnyNode(String what, String advice, Attempt<T> attempt) {
-        long deadline = System.nanoTime() + client.settings().deadline().toNanos();
-        client.expected().surveyed(attempt()).join();
-        URI origin = client.endpoints().nearest();
+        long deadline = System.nanoTime() + client.settings.deadline().toNanos();
+        client.expected.surveyed(attempt()).join();
+        URI origin = client.endpoints.nearest();
         // The error of a node that responds must not be hidden by those of dead ones.
         Map<URI, String> errors = new LinkedHashMap<>();
         while (true) {
+            client.requireOpen();
             try {
                 return attempt.at(origin);
             } catch (IOException e) {
@@ -238,11 +242,11 @@ public final class Cluster {
                 if (System.nanoTime() - deadline >= 0) {
                     throw new UnavailableException("no node sent " + what + " in time; last error: "
                             + String.join("; ", errors.values())
-                            + client.expected().conflict(client.expected().current())
+                            + client.expected.conflict(client.expected.current())
                             + advice);
                 }
             }
-            origin = client.endpoints().behind(origin);
+            origin = client.endpoints.behind(origin);
             try {
                 Thread.sleep(PAUSE.toMillis());
             } catch (InterruptedException e) {

@@ -2,82 +2,72 @@ package dev.minos.kv.client;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
-/** Waits for a key that clients compete for: a lock, or the seat of a leader. One thread. */
-final class Contention implements AutoCloseable {
-    private static final Duration LONGEST_WAIT_FOR_NEWS = Duration.ofSeconds(1);
+/** The wait of one {@link Candidate} for a lock, or for the seat of a leader. One thread. */
+final class Contention {
+    /** How soon a waiter notices that its own lease has ended. */
+    private static final Duration CHECK = Duration.ofSeconds(1);
+
+    private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final KvClient client;
-    private final Bytes key;
+    private final Candidate candidate;
+    private final long deadlineNanos;
 
-    /** Null before the first attempt, and from when the cluster has compacted it until the next one. */
-    private @Nullable Watch watch;
-
-    private Contention(KvClient client, Bytes key) {
+    Contention(KvClient client, Candidate candidate, Duration patience) {
         this.client = client;
-        this.key = key;
+        this.candidate = candidate;
+        this.deadlineNanos = System.nanoTime() + patience.toNanos();
     }
 
-    /** Makes an attempt whenever the key may have gone, until one succeeds or the time is over. */
-    static <T> Optional<T> acquire(KvClient client, Bytes key, Duration patience, Supplier<Optional<T>> attempt)
-            throws InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
-        try (Contention contention = new Contention(client, key)) {
+    Optional<Leadership> campaign() {
+        return candidate.attempt(this::hasTime);
+    }
+
+    /** Makes an attempt whenever the candidate's turn may have come, until one succeeds or the time is over. */
+    <T> Optional<T> acquire(Supplier<Optional<T>> attempt) throws InterruptedException {
+        try (candidate) {
             while (true) {
-                Optional<T> acquired = Optional.empty();
                 try {
-                    // Before the attempt, so that a release after it is seen.
-                    contention.restartWatch();
-                    acquired = attempt.get();
+                    Optional<T> acquired = attempt.get();
+                    if (acquired.isPresent() || !hasTime()) {
+                        return acquired;
+                    }
+                    awaitRemoval(candidate.awaited());
                 } catch (UnavailableException notYet) {
                     if (Thread.interrupted()) {
                         throw new InterruptedException();
                     }
-                    if (System.nanoTime() - deadline >= 0) {
+                    if (!hasTime()) {
                         throw notYet;
                     }
+                    TimeUnit.NANOSECONDS.sleep(atMost(PAUSE).toNanos());
                 }
-                Duration left = Duration.ofNanos(deadline - System.nanoTime());
-                if (acquired.isPresent() || left.isNegative() || left.isZero()) {
-                    return acquired;
-                }
-                contention.awaitRelease(left);
             }
         }
     }
 
-    private void restartWatch() {
-        if (watch == null) {
-            watch = client.watch(key, null);
-        }
+    private boolean hasTime() {
+        return deadlineNanos - System.nanoTime() > 0;
     }
 
-    /** Until the key goes or a second has passed, whichever is first: the watch may have missed the moment. */
-    private void awaitRelease(Duration left) throws InterruptedException {
-        Duration wait = left.compareTo(LONGEST_WAIT_FOR_NEWS) < 0 ? left : LONGEST_WAIT_FOR_NEWS;
-        long deadline = System.nanoTime() + wait.toNanos();
-        try {
-            while (watch != null) {
-                Optional<Event> event = watch.next(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
-                if (event.isEmpty()
-                        || (event.get().kind() != Event.Kind.PUT
-                                && event.get().key().equals(key))) {
-                    return;
-                }
+    private Duration atMost(Duration time) {
+        return Duration.ofNanos(Math.min(time.toNanos(), deadlineNanos - System.nanoTime()));
+    }
+
+    private void awaitRemoval(Bytes key) throws InterruptedException {
+        try (Watch watch = client.watchKey(key, null)) {
+            // The watch began before this read, so it delivers any removal that the read has missed.
+            boolean exists = client.get(key, Level.CONSISTENT).isPresent();
+            while (exists && hasTime() && !candidate.hasLostItsPlace()) {
+                exists = watch.next(atMost(CHECK))
+                        .filter(event -> event.kind() != Event.Kind.PUT)
+                        .isEmpty();
             }
         } catch (WatchCompactedException missedChanges) {
-            // A large prefix delete does this to every watch. The next attempt reads the key anyway.
-            close();
-        }
-    }
-
-    @Override
-    public void close() {
-        if (watch != null) {
-            watch.close();
-            watch = null;
+            // A large prefix delete does this to a watch. The next attempt reads the key anyway.
         }
     }
 }

@@ -2,18 +2,17 @@ package dev.minos.kv.client;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Elects one leader among the clients that campaign for a name. The name is a key: it holds the leader's value and is
- * attached to the leader's lease, so {@link KvClient#watch} follows the election. Candidates are not queued: after a term,
- * any of them may win. Any thread.
+ * attached to the leader's lease, so {@link KvClient#watchKey} follows the election. Candidates queue, and lead in their
+ * order. Any thread.
  */
 public final class Election {
     private final KvClient client;
-    private final Bytes name;
+    private final String name;
 
-    Election(KvClient client, Bytes name) {
+    Election(KvClient client, String name) {
         this.client = client;
         this.name = name;
     }
@@ -34,44 +33,7 @@ public final class Election {
      * @throws UnavailableException when the cluster could not be reached at the end of that time
      */
     public Optional<Leadership> campaign(String value, Duration ttl, Duration patience) throws InterruptedException {
-        return Contention.acquire(client, name, patience, () -> attempt(Bytes.of(value), ttl));
-    }
-
-    Optional<Leadership> attempt(Bytes value, Duration ttl) {
-        if (leader().isPresent()) {
-            return Optional.empty();
-        }
-        SharedLease lease = null;
-        boolean elected = false;
-        try {
-            lease = client.holdLease(ttl, name);
-            TxnResult result = client.txn(
-                    Txn.when(Compare.absent(name)).then(Op.put(name, value).withLease(lease.id())));
-            if (!result.succeeded()) {
-                return Optional.empty();
-            }
-            if (!lease.isHeld()) {
-                throw new UnavailableException("the leadership expired before the response arrived");
-            }
-            lease.renewal().requireToo(() -> holds(result.version()));
-            elected = true;
-            return Optional.of(new Leadership(name, result.version(), lease));
-        } catch (UnknownOutcomeException e) {
-            // Whatever took effect ends with the lease, which is revoked below or expires.
-            throw new UnavailableException("not elected: " + e.getMessage());
-        } catch (RequestRefusedException e) {
-            throw e.error().equals("lease_not_found") ? new UnavailableException("not elected: " + e.getMessage()) : e;
-        } finally {
-            if (lease != null && !elected) {
-                lease.close();
-            }
-        }
-    }
-
-    /** A lease lives on when its key is overwritten or removed, and another candidate may then be elected. */
-    private CompletableFuture<Boolean> holds(long token) {
-        return client.async()
-                .get(name, Level.CONSISTENT)
-                .thenApply(entry -> entry.isPresent() && entry.get().version() == token);
+        Contention contention = new Contention(client, new Candidate(client, name, value, ttl), patience);
+        return contention.acquire(contention::campaign);
     }
 }

@@ -1,6 +1,5 @@
 package dev.minos.kv.client;
 
-import dev.minos.kv.client.internal.call.Connections;
 import dev.minos.kv.client.internal.call.Endpoints;
 import dev.minos.kv.client.internal.call.Settings;
 import java.net.URI;
@@ -11,9 +10,8 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -44,25 +42,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Reads</b> are {@link Level#CONSISTENT} unless the client or the call says otherwise.
  *
- * <p>Thread-safe, with any number of concurrent calls. A call that is interrupted gives up waiting and throws
+ * <p>Thread-safe. A call runs on its caller's thread; beyond 128 at a time, callers wait in their order. An interrupted one throws
  * {@link UnknownOutcomeException} or {@link UnavailableException} with the thread's interrupt flag set again.
  */
 public final class KvClient implements AutoCloseable {
     private static final int KEYS_A_PAGE = 500;
 
-    private final AsyncKvClient async;
+    private final ClientContext context;
+    private final AsyncKvClient direct;
+    private final AsyncKvClient queued;
     private volatile boolean hasSharedLeases;
 
     private KvClient(Builder builder) {
-        ExecutorService threads = Executors.newCachedThreadPool(task -> {
-            Thread thread = new Thread(task, "minos-kv");
-            thread.setDaemon(true);
-            return thread;
-        });
-        Connections http = new Connections(builder.endpoints, builder.tls, builder.connectTimeout, threads);
         Settings settings =
                 new Settings(builder.endpoints, builder.token, builder.level, builder.deadline, builder.attemptTimeout);
-        this.async = new AsyncKvClient(settings, http);
+        this.context = new ClientContext(settings, builder.tls, builder.connectTimeout);
+        this.direct = new AsyncKvClient(context, AsyncKvClient.Mode.CALLER);
+        this.queued = new AsyncKvClient(context, AsyncKvClient.Mode.QUEUE);
     }
 
     /**
@@ -142,12 +138,16 @@ public final class KvClient implements AutoCloseable {
 
     /** Returns the asynchronous view of this client. */
     public AsyncKvClient async() {
-        return async;
+        return queued;
+    }
+
+    ClientContext context() {
+        return context;
     }
 
     /** Reads a key. Returns empty if it is absent. */
     public Optional<Entry> get(String key) {
-        return await(async.get(key), Call.Need.Effect.READS);
+        return await(direct.get(key), Call.Need.Effect.READS);
     }
 
     /** Reads a key at the given level. Returns empty if it is absent. */
@@ -157,17 +157,17 @@ public final class KvClient implements AutoCloseable {
 
     /** Reads a key at the given level. Returns empty if it is absent. */
     public Optional<Entry> get(Bytes key, Level level) {
-        return await(async.get(key, level), Call.Need.Effect.READS);
+        return await(direct.get(key, level), Call.Need.Effect.READS);
     }
 
     /** Sets a key to a text, and returns the key's new version. */
     public long put(String key, String value) {
-        return await(async.put(key, value), Call.Need.Effect.WRITES);
+        return await(direct.put(key, value), Call.Need.Effect.WRITES);
     }
 
     /** Removes a key. Returns whether it existed. */
     public boolean delete(String key) {
-        return await(async.delete(key), Call.Need.Effect.WRITES);
+        return await(direct.delete(key), Call.Need.Effect.WRITES);
     }
 
     /** Sets a key to a text if it has the expected value. Returns whether it did. */
@@ -177,7 +177,7 @@ public final class KvClient implements AutoCloseable {
 
     /** Executes a write, which may have conditions, times to live and several keys. */
     public WriteResult write(Write write) {
-        return await(async.write(write), Call.Need.Effect.WRITES);
+        return await(direct.write(write), Call.Need.Effect.WRITES);
     }
 
     /**
@@ -185,12 +185,12 @@ public final class KvClient implements AutoCloseable {
      * result, not an error.
      */
     public TxnResult txn(Txn txn) {
-        return await(async.txn(txn), Call.Need.Effect.WRITES);
+        return await(direct.txn(txn), Call.Need.Effect.WRITES);
     }
 
     /** Runs a transaction that is given as the JSON body of {@code POST /txn}. */
     public TxnResult txnFromJson(Bytes json) {
-        return await(async.txnFromJson(json), Call.Need.Effect.WRITES);
+        return await(direct.txnFromJson(json), Call.Need.Effect.WRITES);
     }
 
     /**
@@ -200,12 +200,12 @@ public final class KvClient implements AutoCloseable {
      * @return the number of keys; -1 if a retry came so late that the cluster had dropped the number
      */
     public long deletePrefix(String prefix) {
-        return await(async.deletePrefix(Bytes.of(prefix)), Call.Need.Effect.WRITES);
+        return await(direct.deletePrefix(Bytes.of(prefix)), Call.Need.Effect.WRITES);
     }
 
     /** Removes every key in one step, and returns their number as {@link #deletePrefix} does. */
     public long deleteAll() {
-        return await(async.deleteAll(), Call.Need.Effect.WRITES);
+        return await(direct.deleteAll(), Call.Need.Effect.WRITES);
     }
 
     /**
@@ -215,12 +215,12 @@ public final class KvClient implements AutoCloseable {
      * @param limit from 1 to 1000
      */
     public Page page(Bytes prefix, @Nullable Bytes after, int limit, Level level) {
-        return await(async.page(prefix, after, limit, level), Call.Need.Effect.READS);
+        return await(direct.page(prefix, after, limit, level), Call.Need.Effect.READS);
     }
 
     /** Returns all keys with a prefix, fetched in pages during iteration; each page is a separate snapshot. */
     public Iterable<Entry> list(String prefix) {
-        return list(Bytes.of(prefix), async.settings().level());
+        return list(Bytes.of(prefix), context.settings.level());
     }
 
     /** Returns all keys with a prefix, fetched in pages during iteration; each page is a separate snapshot. */
@@ -261,7 +261,19 @@ public final class KvClient implements AutoCloseable {
      *     start now
      */
     public Watch watch(Bytes prefix, @Nullable String cursor) {
-        Watch watch = new Watch(async, prefix, cursor, new ListedPages());
+        Watch watch = new Watch(context, prefix, key -> true, cursor, new ListedPages());
+        watch.begin();
+        return watch;
+    }
+
+    /** Watches exactly one key, as {@link #watch(String)} does a prefix. */
+    public Watch watchKey(String key) {
+        return watchKey(Bytes.of(key), null);
+    }
+
+    /** Watches exactly one key, as {@link #watch(Bytes, String)} does a prefix. */
+    public Watch watchKey(Bytes key, @Nullable String cursor) {
+        Watch watch = new Watch(context, key, key::equals, cursor, new ListedPages());
         watch.begin();
         return watch;
     }
@@ -278,13 +290,13 @@ public final class KvClient implements AutoCloseable {
     Watch listAndWatch(Bytes prefix, ListedPages pages, Consumer<Entry> listed) {
         Bytes after = null;
         do {
-            Answer answer = await(async.listing(prefix, after, KEYS_A_PAGE, Level.CONSISTENT), Call.Need.Effect.READS);
+            Answer answer = await(direct.listing(prefix, after, KEYS_A_PAGE, Level.CONSISTENT), Call.Need.Effect.READS);
             pages.add(after, answer);
             Page page = AsyncKvClient.page(answer);
             page.entries().forEach(listed);
             after = page.more() ? page.entries().get(page.entries().size() - 1).key() : null;
         } while (after != null);
-        Watch watch = new Watch(async, prefix, pages.cursor(), pages);
+        Watch watch = new Watch(context, prefix, key -> true, pages.cursor(), pages);
         watch.begin();
         return watch;
     }
@@ -300,8 +312,8 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Creates a key, if it is absent, that expires unless it is renewed, and renews it from then on. Typical uses are a
-     * service's entry in a registry and a leader's record.
+     * Creates a key, if it is absent, that expires unless it is renewed, and renews it from then on. Once lost, it
+     * stays lost, unlike a {@link #register registration}.
      *
      * @param ttl how long the key outlives its owner; several seconds, so that a renewal survives an election
      * @return empty when the key already exists
@@ -309,7 +321,10 @@ public final class KvClient implements AutoCloseable {
      *     then
      */
     public Optional<Lease> lease(String key, String value, Duration ttl) {
-        CompletableFuture<Optional<Lease>> lease = async.lease(Bytes.of(key), Bytes.of(value), ttl);
+        context.requireOpen();
+        // Another thread makes this call, so that it can release the key if the caller is interrupted.
+        CompletableFuture<Optional<Lease>> lease =
+                new AsyncKvClient(context, AsyncKvClient.Mode.RENEWAL).lease(Bytes.of(key), Bytes.of(value), ttl);
         try {
             return await(lease, Call.Need.Effect.WRITES);
         } catch (UnknownOutcomeException e) {
@@ -320,7 +335,18 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Waits to acquire the lock of this name, which is a {@link Lease} of the key. Waiters are not served in order.
+     * Writes a key that exists while this client lives, and returns after each loss of its lease, until it is closed.
+     *
+     * @param ttl how long the key outlives its owner; several seconds, so that a renewal survives an election
+     */
+    public Registration register(String key, String value, Duration ttl) {
+        Registration registration = new Registration(context, Bytes.of(key), Bytes.of(value), ttl);
+        await(registration.write(direct), Call.Need.Effect.WRITES);
+        return registration;
+    }
+
+    /**
+     * Waits to acquire the lock of this name, which is a {@link Lease} of the key. Waiters are served in their order.
      * While the lock is held its token is the key's version, so {@code Compare.version(name, lock.token())} guards a
      * transaction.
      *
@@ -329,13 +355,9 @@ public final class KvClient implements AutoCloseable {
      */
     public Optional<Lease> lock(String name, String owner, Duration ttl, Duration patience)
             throws InterruptedException {
-        return Contention.acquire(
-                this,
-                Bytes.of(name),
-                patience,
-                () -> hasSharedLeases()
-                        ? election(name).attempt(Bytes.of(owner), ttl).map(Leadership::asLock)
-                        : lease(name, owner, ttl));
+        Contention contention = new Contention(this, new Candidate(this, name, owner, ttl), patience);
+        return contention.acquire(
+                () -> hasSharedLeases() ? contention.campaign().map(Leadership::asLock) : lease(name, owner, ttl));
     }
 
     /**
@@ -355,7 +377,7 @@ public final class KvClient implements AutoCloseable {
 
     /** Returns the election of this name, which is a key that must not be used otherwise. */
     public Election election(String name) {
-        return new Election(this, Bytes.of(name));
+        return new Election(this, name);
     }
 
     /** Grants a lease for any number of keys, and keeps it alive until it is closed. */
@@ -369,14 +391,7 @@ public final class KvClient implements AutoCloseable {
      * @param key where the cluster has several Raft groups, a key of the group that the lease is for
      */
     public SharedLease holdLease(Duration ttl, @Nullable Bytes key) {
-        CompletableFuture<SharedLease> lease = async.holdLease(ttl, key);
-        try {
-            return await(lease, Call.Need.Effect.WRITES);
-        } catch (UnknownOutcomeException e) {
-            // A lease that arrives after the caller has gone must not be kept alive.
-            lease.thenAccept(late -> late.renewal().giveUp());
-            throw e;
-        }
+        return await(direct.holdLease(ttl, key), Call.Need.Effect.WRITES);
     }
 
     /**
@@ -385,33 +400,34 @@ public final class KvClient implements AutoCloseable {
      * @param key where the cluster has several Raft groups, a key of the group that the lease is for; otherwise null
      */
     public long grantLease(Duration ttl, @Nullable Bytes key) {
-        return await(async.grantLease(ttl, key), Call.Need.Effect.WRITES);
+        return await(direct.grantLease(ttl, key), Call.Need.Effect.WRITES);
     }
 
     /** Extends a lease by its time to live from now, and returns that time, or empty if the lease has ended. */
     public Optional<Duration> keepAlive(long lease) {
-        return await(async.keepAlive(lease), Call.Need.Effect.WRITES);
+        return await(direct.keepAlive(lease), Call.Need.Effect.WRITES);
     }
 
     /** Ends a lease and removes its keys in one step. Returns whether it still existed. */
     public boolean revokeLease(long lease) {
-        return await(async.revokeLease(lease), Call.Need.Effect.WRITES);
+        return await(direct.revokeLease(lease), Call.Need.Effect.WRITES);
     }
 
     /** Returns a lease and its keys, or empty if it has ended. The read is linearizable. */
     public Optional<LeaseInfo> leaseInfo(long lease) {
-        return await(async.leaseInfo(lease), Call.Need.Effect.READS);
+        return await(direct.leaseInfo(lease), Call.Need.Effect.READS);
     }
 
     private static <T> T await(CompletableFuture<T> future, Call.Need.Effect effect) {
         try {
-            return future.get();
+            // Unlike get(), join() does not let an interrupt hide a result that is already there.
+            return future.isDone() ? future.join() : future.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw effect == Call.Need.Effect.READS
                     ? new UnavailableException("the caller was interrupted")
                     : new UnknownOutcomeException("the caller was interrupted; the write may still take effect");
-        } catch (ExecutionException e) {
+        } catch (ExecutionException | CompletionException e) {
             Throwable cause = e.getCause();
             if (cause instanceof KvException known) {
                 throw copyOf(known);
@@ -428,12 +444,15 @@ public final class KvClient implements AutoCloseable {
 
     /** Returns the interface to the cluster's members, the status of its nodes, and backups. */
     public Cluster cluster() {
-        return new Cluster(async);
+        return new Cluster(context);
     }
 
-    /** Releases leases that are still held. Watches and mirrors end when they are closed themselves. */
+    /**
+     * Ends the client's watches and mirrors, waits up to five seconds for pending asynchronous calls, releases its leases, and
+     * frees its threads and sockets. Calls that are still in progress fail, and later ones throw {@link IllegalStateException}.
+     */
     @Override
     public void close() {
-        async.close();
+        context.close();
     }
 }

@@ -1,50 +1,47 @@
 package dev.minos.kv.client;
 
+import dev.minos.kv.client.internal.call.ClientThreads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 
-/** The leases that a client holds, and the one thread that sees to their renewal. Any thread. */
+/** The leases that a client holds, and the requests that renew and release them. Any thread. */
 final class Leases {
     private final AsyncKvClient client;
+    private final ClientThreads threads;
     private final Set<Renewal> held = ConcurrentHashMap.newKeySet();
-    private @Nullable ScheduledExecutorService timer;
     private boolean closed;
 
-    Leases(AsyncKvClient client) {
+    Leases(AsyncKvClient client, ClientThreads threads) {
+        this.threads = threads;
         this.client = client;
     }
 
-    CompletableFuture<Optional<Lease>> acquire(Bytes key, Bytes value, Duration ttl) {
-        ScheduledExecutorService renewing = timer();
+    CompletableFuture<Optional<Lease>> acquire(AsyncKvClient caller, Bytes key, Bytes value, Duration ttl) {
         // From before the request left: the leader cannot have begun to count before that.
         Lease.Moment began = Lease.Moment.now();
-        return client.write(Write.put(key, value).ifAbsent().expiringAfter(ttl)).thenCompose(result -> {
+        return caller.write(Write.put(key, value).ifAbsent().expiringAfter(ttl)).thenCompose(result -> {
             if (!(result instanceof WriteResult.Done done)) {
                 return CompletableFuture.completedFuture(Optional.empty());
             }
             Renewal.Requests requests = new KeyRequests(Write.put(key, value).expiringAfter(ttl), done.version());
-            return hold(ttl, requests, renewing, began)
+            return hold(ttl, requests, began)
                     .thenApply(renewal -> Optional.of(new Lease(key, done.version(), renewal)));
         });
     }
 
-    CompletableFuture<SharedLease> grant(Duration ttl, @Nullable Bytes key) {
-        ScheduledExecutorService renewing = timer();
+    CompletableFuture<SharedLease> grant(AsyncKvClient caller, Duration ttl, @Nullable Bytes key) {
         Lease.Moment began = Lease.Moment.now();
-        return client.grantLease(ttl, key)
-                .thenCompose(id -> hold(ttl, new SharedRequests(id, key), renewing, began)
+        return caller.grantLease(ttl, key)
+                .thenCompose(id -> hold(ttl, new SharedRequests(id, key), began)
                         .thenApply(renewal -> new SharedLease(id, renewal)));
     }
 
-    private CompletableFuture<Renewal> hold(
-            Duration ttl, Renewal.Requests requests, ScheduledExecutorService renewing, Lease.Moment began) {
-        Renewal renewal = new Renewal(ttl, requests, renewing, client.http().executor(), held::remove);
+    private CompletableFuture<Renewal> hold(Duration ttl, Renewal.Requests requests, Lease.Moment began) {
+        Renewal renewal = new Renewal(ttl, requests, threads, held::remove);
         // The answer may have come after the time was over, and another may hold the key by now.
         if (began.isOver(ttl)) {
             return givenBack(renewal, "the lease expired before the response arrived");
@@ -98,6 +95,11 @@ final class Leases {
         public CompletableFuture<?> release(Duration patience) {
             return client.write(Write.delete(put.key()).ifVersion(version), patience, attempt(patience));
         }
+
+        @Override
+        public String name() {
+            return "the lease of " + put.key();
+        }
     }
 
     /** For a {@link SharedLease}. */
@@ -120,20 +122,16 @@ final class Leases {
         public CompletableFuture<?> release(Duration patience) {
             return client.send(Mutation.revoke(id, key), patience, attempt(patience));
         }
+
+        @Override
+        public String name() {
+            return "lease " + id + (key == null ? "" : " of " + key);
+        }
     }
 
-    private synchronized ScheduledExecutorService timer() {
-        if (closed) {
-            throw new IllegalStateException("the client is closed");
-        }
-        if (timer == null) {
-            timer = Executors.newSingleThreadScheduledExecutor(task -> {
-                Thread thread = new Thread(task, "minos-leases");
-                thread.setDaemon(true);
-                return thread;
-            });
-        }
-        return timer;
+    /** Reads a key for a renewal, and so without waiting behind other calls. */
+    CompletableFuture<Optional<Entry>> read(Bytes key) {
+        return client.get(key, Level.CONSISTENT);
     }
 
     /** Gives up what is still held. */
@@ -142,10 +140,5 @@ final class Leases {
             closed = true;
         }
         Renewal.await(CompletableFuture.allOf(held.stream().map(Renewal::giveUp).toArray(CompletableFuture<?>[]::new)));
-        synchronized (this) {
-            if (timer != null) {
-                timer.shutdownNow();
-            }
-        }
     }
 }

@@ -18,7 +18,7 @@ final class ListedPages {
         indexes.put(
                 after == null ? Bytes.EMPTY : after,
                 List.of(String.valueOf(page.fields().get("index")).split(",", -1)));
-        String theirs = page.headers().firstValue(Watch.CLUSTER).orElse(Watch.UNKNOWN);
+        String theirs = page.headers().header(Watch.CLUSTER).orElse(Watch.UNKNOWN);
         if (cluster.equals(Watch.UNKNOWN)) {
             cluster = theirs;
         } else if (!theirs.equals(Watch.UNKNOWN) && !theirs.equals(cluster)) {

@@ -88,7 +88,7 @@ public final class Mirror implements AutoCloseable {
     private Mirror(KvClient client, Bytes prefix) throws InterruptedException {
         this.client = client;
         this.prefix = prefix;
-        this.deadline = client.async().settings().deadline();
+        this.deadline = client.context().settings.deadline();
         this.shown = firstCopy();
     }
 
@@ -119,6 +119,20 @@ public final class Mirror implements AutoCloseable {
                 snapshot = new Snapshot(shown.keys, changes);
             }
             return snapshot;
+        }
+    }
+
+    /**
+     * Returns a key's value in the present state, or empty if it is absent. It copies nothing, and throws as {@link #snapshot}
+     * does. Two calls may see different states.
+     */
+    public Optional<Bytes> value(String key) {
+        Bytes wanted = Bytes.of(key);
+        synchronized (lock) {
+            if (failure != null) {
+                throw failure;
+            }
+            return Optional.ofNullable(shown.keys.get(wanted)).map(Value::bytes);
         }
     }
 

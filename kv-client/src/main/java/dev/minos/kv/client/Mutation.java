@@ -1,31 +1,20 @@
 package dev.minos.kv.client;
 
-import java.net.URI;
-import java.net.http.HttpRequest;
+import dev.minos.kv.client.internal.call.Request;
 import java.time.Duration;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP request that changes something.
  *
- * @param request the request for a node
  * @param key a key of the Raft group that it concerns, where one is known
  * @param what in words, for the message of a failure
  */
 record Mutation(
-        Function<URI, HttpRequest.Builder> request,
-        Call.Need.Effect effect,
-        @Nullable Bytes key,
-        String what) {
+        Request request, Call.Need.Effect effect, @Nullable Bytes key, String what) {
     static Mutation txn(byte[] json, @Nullable Bytes key) {
-        return new Mutation(
-                origin -> HttpRequest.newBuilder(origin.resolve("/txn"))
-                        .header("Content-Type", "application/json")
-                        .POST(HttpRequest.BodyPublishers.ofByteArray(json)),
-                Call.Need.Effect.WRITES,
-                key,
-                "the transaction");
+        Request request = Request.of("POST", "/txn", json).with("Content-Type", "application/json");
+        return new Mutation(request, Call.Need.Effect.WRITES, key, "the transaction");
     }
 
     static Mutation deletePrefix(Bytes prefix) {
@@ -43,7 +32,7 @@ record Mutation(
 
     static Mutation keepAlive(long lease, @Nullable Bytes key) {
         return new Mutation(
-                withoutBody("PUT", "/lease/" + lease), Call.Need.Effect.EXTENDS, key, "extending lease " + lease);
+                Request.of("PUT", "/lease/" + lease), Call.Need.Effect.EXTENDS, key, "extending lease " + lease);
     }
 
     static Mutation revoke(long lease, @Nullable Bytes key) {
@@ -51,11 +40,6 @@ record Mutation(
     }
 
     private static Mutation writing(String method, String path, @Nullable Bytes key, String what) {
-        return new Mutation(withoutBody(method, path), Call.Need.Effect.WRITES, key, what);
-    }
-
-    private static Function<URI, HttpRequest.Builder> withoutBody(String method, String path) {
-        return origin ->
-                HttpRequest.newBuilder(origin.resolve(path)).method(method, HttpRequest.BodyPublishers.noBody());
+        return new Mutation(Request.of(method, path), Call.Need.Effect.WRITES, key, what);
     }
 }

@@ -1,12 +1,11 @@
 package dev.minos.kv.client;
 
+import dev.minos.kv.client.internal.call.ClientLog;
+import dev.minos.kv.client.internal.call.ClientThreads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -20,8 +19,7 @@ final class Renewal {
 
     private final Duration ttl;
     private final Requests requests;
-    private final ScheduledExecutorService timer;
-    private final Executor callbacks;
+    private final ClientThreads threads;
     private final Consumer<Renewal> onEnd;
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
     private Supplier<CompletableFuture<Boolean>> required = () -> CompletableFuture.completedFuture(true);
@@ -29,10 +27,11 @@ final class Renewal {
     private Lease.Moment confirmed = Lease.Moment.now();
 
     private boolean closed;
+    private boolean isLost;
     private CompletableFuture<?> renewal = CompletableFuture.completedFuture(null);
     private CompletableFuture<?> released = CompletableFuture.completedFuture(null);
-    private @Nullable ScheduledFuture<?> next;
-    private @Nullable ScheduledFuture<?> end;
+    private @Nullable Future<?> next;
+    private @Nullable Future<?> end;
 
     /** How a lease is extended and given up. One request at a time. */
     interface Requests {
@@ -40,23 +39,20 @@ final class Renewal {
         CompletableFuture<Boolean> extend(Duration patience);
 
         CompletableFuture<?> release(Duration patience);
+
+        /** The lease in words, for the log. */
+        String name();
     }
 
-    Renewal(
-            Duration ttl,
-            Requests requests,
-            ScheduledExecutorService timer,
-            Executor callbacks,
-            Consumer<Renewal> onEnd) {
+    Renewal(Duration ttl, Requests requests, ClientThreads threads, Consumer<Renewal> onEnd) {
         this.ttl = ttl;
         this.requests = requests;
-        this.timer = timer;
-        this.callbacks = callbacks;
+        this.threads = threads;
         this.onEnd = onEnd;
     }
 
     synchronized boolean isHeld() {
-        return !closed && !lost.isDone() && System.nanoTime() - validUntilNanos < 0 && !confirmed.isOver(ttl);
+        return !closed && !isLost && System.nanoTime() - validUntilNanos < 0 && !confirmed.isOver(ttl);
     }
 
     /** After a loss too: a key that was removed does not shorten what the last renewal confirmed. */
@@ -81,7 +77,7 @@ final class Renewal {
     synchronized void confirm(Lease.Moment since) {
         confirmed = since;
         validUntilNanos = since.nanos() + ttl.toNanos();
-        if (closed || lost.isDone()) {
+        if (closed || isLost) {
             return;
         }
         if (end != null) {
@@ -91,16 +87,12 @@ final class Renewal {
         next = schedule(this::renew, since.nanos() + ttl.toNanos() / RENEWALS_IN_A_LIFE - System.nanoTime());
     }
 
-    private @Nullable ScheduledFuture<?> schedule(Runnable task, long delayNanos) {
-        try {
-            return timer.schedule(task, Math.max(0, delayNanos), TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException clientIsClosed) {
-            return null;
-        }
+    private Future<?> schedule(Runnable task, long delayNanos) {
+        return threads.after(Duration.ofNanos(delayNanos), task);
     }
 
     private synchronized void renew() {
-        if (closed || lost.isDone()) {
+        if (closed || isLost) {
             return;
         }
         Lease.Moment began = Lease.Moment.now();
@@ -116,7 +108,7 @@ final class Renewal {
                     if (extended) {
                         confirm(began);
                     } else {
-                        lose();
+                        lose("the cluster has ended it, or its key was changed");
                     }
                 })
                 .exceptionally(unanswered -> null);
@@ -128,21 +120,25 @@ final class Renewal {
             over = System.nanoTime() - validUntilNanos >= 0;
         }
         if (over) {
-            lose();
+            lose("it could not be renewed in time");
         }
     }
 
-    private void lose() {
+    private void lose(String why) {
         synchronized (this) {
-            if (closed) {
+            if (closed || isLost) {
                 return;
             }
+            isLost = true;
             stop();
             validUntilNanos = System.nanoTime();
         }
         onEnd.accept(this);
         // Not on this thread, which renews all leases: who is told may take its time.
-        lost.completeAsync(() -> null, callbacks);
+        threads.execute(() -> {
+            ClientLog.warn("lost " + requests.name() + ": " + why);
+            lost.complete(null);
+        });
     }
 
     private void stop() {
@@ -162,7 +158,7 @@ final class Renewal {
             }
             closed = true;
             stop();
-            released = lost.isDone()
+            released = isLost
                     ? CompletableFuture.completedFuture(null)
                     : renewal.thenCompose(renewed -> requests.release(RELEASE_PATIENCE));
         }

@@ -2,11 +2,13 @@ package dev.minos.kv.client;
 
 import dev.minos.kv.client.internal.call.ClientJson;
 import dev.minos.kv.client.internal.call.ConnectQueue;
+import dev.minos.kv.client.internal.call.Exchange;
 import dev.minos.kv.client.internal.call.ExpectedCluster;
+import dev.minos.kv.client.internal.call.Head;
+import dev.minos.kv.client.internal.call.Request;
 import dev.minos.kv.client.internal.sse.EventParser;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -16,10 +18,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of keys with a prefix, each once and in order. A broken connection is reopened, at another node if
+ * The changes of a key, or of the keys with a prefix, each once and in order. A broken connection is reopened, at another node if
  * necessary, and resumes after the last change received. Changes are fetched as they are consumed: a slow reader holds
  * few of them, until the cluster has compacted the next change ({@link WatchCompactedException}).
  *
@@ -29,17 +32,13 @@ public final class Watch implements AutoCloseable {
     static final String CLUSTER = ExpectedCluster.HEADER;
     static final String UNKNOWN = ExpectedCluster.UNKNOWN;
 
-    /** The status shows silence sooner than a connection is given up, because a false alarm costs nothing there. */
-    private static final Duration OVERDUE = Duration.ofSeconds(8);
-
     private static final long FIRST_PAUSE_MILLIS = 100;
     /** For a round through all nodes. */
     private static final long LONGEST_PAUSE_MILLIS = 3000;
 
-    private static final Duration CHECK = Duration.ofSeconds(5);
-
-    private final AsyncKvClient client;
+    private final ClientContext client;
     private final Bytes prefix;
+    private final Predicate<Bytes> wanted;
     private final ListedPages listed;
     private final Object lock = new Object();
     private final EventQueue waiting = new EventQueue();
@@ -55,7 +54,8 @@ public final class Watch implements AutoCloseable {
     private long servedNanos = System.nanoTime();
     private long pauseMillis = FIRST_PAUSE_MILLIS;
 
-    Watch(AsyncKvClient client, Bytes prefix, @Nullable String cursor, ListedPages listed) {
+    Watch(ClientContext client, Bytes prefix, Predicate<Bytes> wanted, @Nullable String cursor, ListedPages listed) {
+        this.wanted = wanted;
         this.listed = listed;
         String[] parts = cursor == null ? new String[0] : cursor.split("@", 2);
         this.cluster = parts.length == 2 ? parts[1] : listed.cluster();
@@ -67,20 +67,21 @@ public final class Watch implements AutoCloseable {
 
     /** Returns when a node has confirmed the start of the watch; every later change is delivered. */
     void begin() {
-        long deadline = System.nanoTime() + client.settings().deadline().toNanos();
-        client.expected().surveyed(client.settings().deadline()).join();
-        URI nearest = client.endpoints().nearest();
+        long deadline = System.nanoTime() + client.settings.deadline().toNanos();
+        client.expected.surveyed(client.settings.deadline()).join();
+        URI nearest = client.endpoints.nearest();
         // Throws here, on the caller's thread, if the cursor or the token cannot be sent.
-        client.watchRequest(nearest, prefix, cursor());
+        request(cursor());
+        client.add(this);
         client.connectQueue(nearest).addFirst(attempt(nearest));
-        Call.after(client.http(), CHECK).execute(this::check);
         synchronized (lock) {
             while (received == null && failure == null) {
+                client.requireOpen();
                 long left = deadline - System.nanoTime();
                 if (left <= 0) {
                     close();
-                    throw new UnavailableException("no node accepted the watch in time"
-                            + client.expected().conflict(client.expected().current()));
+                    throw new UnavailableException(
+                            "no node accepted the watch in time" + client.expected.conflict(client.expected.current()));
                 }
                 try {
                     TimeUnit.NANOSECONDS.timedWait(lock, left);
@@ -183,8 +184,8 @@ public final class Watch implements AutoCloseable {
     public WatchStatus status() {
         synchronized (lock) {
             Duration silence = Duration.ofNanos(System.nanoTime() - servedNanos);
-            boolean isServed = !closed && failure == null && stream != null && stream.hasLines();
-            return new WatchStatus(isServed && silence.compareTo(OVERDUE) < 0, silence, waiting.consumed());
+            boolean isServed = !closed && failure == null && stream != null && stream.isServed();
+            return new WatchStatus(isServed, silence, waiting.consumed());
         }
     }
 
@@ -201,6 +202,7 @@ public final class Watch implements AutoCloseable {
 
     @Override
     public void close() {
+        client.remove(this);
         synchronized (lock) {
             closed = true;
             if (stream != null) {
@@ -212,70 +214,84 @@ public final class Watch implements AutoCloseable {
 
     private ConnectQueue.Attempt attempt(URI origin) {
         return new ConnectQueue.Attempt(
-                () -> connect(origin), () -> reconnect(client.endpoints().behind(origin)));
+                () -> CompletableFuture.completedFuture(connect(origin)),
+                () -> reconnect(client.endpoints.behind(origin)));
     }
 
     /** Exponential backoff with jitter, so that the watches of a failed node do not all return at once. */
     private void reconnect(URI origin) {
-        long longest = Math.max(
-                FIRST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS / client.endpoints().size());
+        long longest = Math.max(FIRST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS / client.endpoints.size());
         Duration pause;
         synchronized (lock) {
             pause = Duration.ofMillis(ThreadLocalRandom.current().nextLong(pauseMillis / 4, pauseMillis));
             pauseMillis = Math.min(longest, pauseMillis * 3 / 2);
         }
-        Call.after(client.http(), pause)
-                .execute(() -> client.connectQueue(origin).addLast(attempt(origin)));
+        client.threads.after(pause, () -> client.connectQueue(origin).addLast(attempt(origin)));
     }
 
-    /** The result is false if the node did not respond. */
-    private CompletableFuture<Boolean> connect(URI origin) {
-        WatchStream next = new WatchStream(origin, lock, new Inbox());
-        String cursor;
+    private Request request(@Nullable String cursor) {
+        return client.settings.authorize(Request.of("GET", "/watch?prefix=" + prefix.percentEncoded())
+                .with("Accept", "text/event-stream")
+                .with(WatchStream.HEARTBEAT, "true")
+                .with("Last-Event-ID", cursor));
+    }
+
+    /** Blocks until the node has responded, and returns false if it did not. */
+    private boolean connect(URI origin) {
+        Exchange exchange;
+        WatchStream next;
         synchronized (lock) {
             if (closed || failure != null) {
-                return CompletableFuture.completedFuture(true);
+                return true;
             }
+            exchange = client.http.exchange(origin, request(received));
+            next = new WatchStream(origin, exchange, lock, new Inbox());
             stream = next;
-            cursor = received;
         }
-        CompletableFuture<HttpResponse<byte[]>> response =
-                client.http().sendAsync(client.watchRequest(origin, prefix, cursor), info -> body(next, info));
-        response.whenComplete((ended, trouble) -> {
-            next.responded.complete(false);
-            ended(next, ended);
-        });
-        // Not by the time of the request, which from JDK 26 on is that of the whole answer, and this one has no end.
-        Call.after(client.http(), client.settings().attempt()).execute(() -> {
-            boolean isUnanswered;
+        try {
+            Head head = exchange.send(client.settings.attempt());
+            client.expected.heard(origin, head);
+            head.header(CLUSTER).ifPresent(theirs -> identify(next, theirs));
+            Answer refusal = head.status() == 200 ? null : Answer.of(head, exchange.readAll(client.settings.attempt()));
             synchronized (lock) {
-                isUnanswered = next.isUnanswered();
+                if (next.isCancelled()) {
+                    return true;
+                }
+                if (refusal == null) {
+                    next.follow(head, client.threads);
+                } else {
+                    refused(refusal);
+                    ended(next, refusal.message());
+                }
             }
-            if (isUnanswered) {
-                response.cancel(true);
+            return true;
+        } catch (IOException | RuntimeException e) {
+            synchronized (lock) {
+                if (next.isCancelled()) {
+                    return true;
+                }
+                ended(next, exchange.trouble(e));
+                return false;
             }
-        });
-        return next.responded;
+        }
     }
 
-    private void ended(WatchStream ending, @Nullable HttpResponse<byte[]> response) {
-        URI after;
+    /** @param trouble null to ask the same node again */
+    private void ended(WatchStream ending, @Nullable String trouble) {
         synchronized (lock) {
-            if (stream != ending || closed) {
+            ending.cancel();
+            if (stream != ending || closed || failure != null) {
                 return;
             }
             stream = null;
-            if (response != null && response.statusCode() != 200 && !ending.isCancelled()) {
-                refused(Answer.of(response));
-            }
             if (ending.hasLines()) {
                 pauseMillis = FIRST_PAUSE_MILLIS;
             }
-            after = response != null && response.statusCode() == 200 && ending.hasLines()
-                    ? ending.origin
-                    : client.endpoints().after(ending.origin);
         }
-        reconnect(after);
+        if (trouble != null) {
+            client.endpoints.failed(ending.origin, trouble);
+        }
+        reconnect(trouble == null ? ending.origin : client.endpoints.after(ending.origin));
     }
 
     private void refused(Answer answer) {
@@ -289,43 +305,21 @@ public final class Watch implements AutoCloseable {
     private void fail(KvException why) {
         synchronized (lock) {
             failure = why;
+            if (stream != null) {
+                stream.cancel();
+            }
             lock.notifyAll();
         }
-    }
-
-    /** A connection over which packets are dropped stays silent: it is given up, and made again elsewhere. */
-    private void check() {
-        WatchStream silent;
-        synchronized (lock) {
-            if (closed || failure != null) {
-                return;
-            }
-            silent = stream != null && stream.isSilent() ? stream : null;
-        }
-        if (silent != null) {
-            abandon(silent);
-        }
-        Call.after(client.http(), CHECK).execute(this::check);
-    }
-
-    private HttpResponse.BodySubscriber<byte[]> body(WatchStream next, HttpResponse.ResponseInfo info) {
-        next.responded.complete(true);
-        client.expected().heard(next.origin, info.headers());
-        info.headers().firstValue(CLUSTER).ifPresent(theirs -> identify(next, theirs));
-        return info.statusCode() == 200
-                ? HttpResponse.BodySubscribers.fromSubscriber(next, unused -> new byte[0])
-                : HttpResponse.BodySubscribers.ofByteArray();
     }
 
     /** A cursor means nothing in another cluster's log. A node that does not know its cluster yet is asked again. */
     private void identify(WatchStream next, String theirs) {
         synchronized (lock) {
             if (theirs.equals(UNKNOWN)) {
-                Call.after(client.http(), Duration.ofSeconds(1)).execute(() -> abandon(next));
+                client.threads.after(Duration.ofSeconds(1), () -> ended(next, "it does not know its cluster"));
             }
             if (cluster.equals(UNKNOWN) && isForeign(next.origin, theirs)) {
-                next.cancel();
-                client.http().executor().execute(() -> abandon(next));
+                ended(next, "it belongs to a different cluster");
             } else if (cluster.equals(UNKNOWN)) {
                 cluster = theirs;
             } else if (!cluster.equals(theirs)) {
@@ -339,22 +333,15 @@ public final class Watch implements AutoCloseable {
     }
 
     private boolean isForeign(URI origin, String theirs) {
-        String ours = client.expected().current();
-        return client.expected().excludes(origin, ours) || !(ours.equals(UNKNOWN) || ours.equals(theirs));
-    }
-
-    private void abandon(WatchStream given) {
-        synchronized (lock) {
-            given.cancel();
-        }
-        ended(given, null);
+        String ours = client.expected.current();
+        return client.expected.excludes(origin, ours) || !(ours.equals(UNKNOWN) || ours.equals(theirs));
     }
 
     /** Takes the events of the current connection into the queue. */
     private final class Inbox implements WatchStream.Receiver {
         @Override
-        public boolean isCurrent(WatchStream sender) {
-            return stream == sender && !closed;
+        public void ended(WatchStream ending, @Nullable String trouble) {
+            Watch.this.ended(ending, trouble);
         }
 
         @Override
@@ -363,7 +350,8 @@ public final class Watch implements AutoCloseable {
         }
 
         @Override
-        public void served(long nanos) {
+        public void served(URI origin, long nanos) {
+            client.endpoints.served(origin);
             servedNanos = nanos;
         }
 
@@ -389,7 +377,7 @@ public final class Watch implements AutoCloseable {
                     }
                     Map<String, @Nullable Object> json = ClientJson.read(data.getBytes(StandardCharsets.UTF_8));
                     Event event = Event.of(kind, json, id);
-                    if (!listed.reflect(event, json.get("group"))) {
+                    if (wanted.test(event.key()) && !listed.reflect(event, json.get("group"))) {
                         waiting.add(event, json.get("group"));
                     }
                 }

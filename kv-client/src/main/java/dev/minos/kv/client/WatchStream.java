@@ -1,65 +1,94 @@
 package dev.minos.kv.client;
 
+import dev.minos.kv.client.internal.call.ClientThreads;
+import dev.minos.kv.client.internal.call.Exchange;
+import dev.minos.kv.client.internal.call.Head;
 import dev.minos.kv.client.internal.sse.EventParser;
 import dev.minos.kv.client.internal.sse.LineSplitter;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection of a {@link Watch}. It reads server-sent events, and asks for more only while the watch has room. The
- * watch's lock guards it, and the watch holds that lock when it calls.
+ * One connection of a {@link Watch}. It reads server-sent events while the watch has room, and never blocks. The watch's lock
+ * guards it, and the watch holds that lock when it calls.
  */
-final class WatchStream implements Flow.Subscriber<List<ByteBuffer>> {
+final class WatchStream {
+    /** Asks a node to send something every second. A node that does so repeats the header. */
+    static final String HEARTBEAT = "Minos-Heartbeat";
+
     private static final int MOST_WAITING = 500;
-    /** The node sends something every five seconds. */
-    private static final Duration SILENCE = Duration.ofSeconds(15);
+    private static final Duration SILENCE = Duration.ofSeconds(4);
+    /** Older nodes send something only every five or six seconds. */
+    private static final Duration SILENCE_WITHOUT_HEARTBEAT = Duration.ofSeconds(8);
 
     final URI origin;
-    /** Its value is false if the connection ended without a response. */
-    final CompletableFuture<Boolean> responded = new CompletableFuture<>();
 
+    private final Exchange exchange;
     private final Object lock;
     private final Receiver receiver;
     private final LineSplitter splitter = new LineSplitter();
     private final EventParser parser = new EventParser();
-    private Flow.@Nullable Subscription subscription;
+    private final byte[] buffer = new byte[4096];
+    private Duration silence = SILENCE;
     private boolean isCancelled;
     private boolean isFull;
     private boolean hasLines;
-    private long heardNanos = System.nanoTime();
+    private long heardNanos;
 
     /** The watch, as its connections see it. They call it with its lock. */
     interface Receiver {
-        boolean isCurrent(WatchStream stream);
-
         boolean hasRoom(int limit);
 
-        void served(long nanos);
+        void served(URI origin, long nanos);
 
         void receive(EventParser.Dispatch event);
+
+        /** @param trouble null if the node has ended the stream in an orderly way */
+        void ended(WatchStream stream, @Nullable String trouble);
     }
 
-    WatchStream(URI origin, Object lock, Receiver receiver) {
+    WatchStream(URI origin, Exchange exchange, Object lock, Receiver receiver) {
         this.origin = origin;
+        this.exchange = exchange;
         this.lock = lock;
         this.receiver = receiver;
     }
 
-    boolean isUnanswered() {
-        return subscription == null;
+    /** Begins to read the body of the response. */
+    void follow(Head head, ClientThreads threads) throws IOException {
+        silence = head.header(HEARTBEAT).isPresent() ? SILENCE : SILENCE_WITHOUT_HEARTBEAT;
+        heardNanos = System.nanoTime();
+        exchange.listen(this::read);
+        check(threads);
+    }
+
+    /** A frozen node, or a link that drops packets, shows only by its silence. */
+    private void check(ClientThreads threads) {
+        synchronized (lock) {
+            // If this process was paused, the node's signs of life are waiting to be read.
+            read();
+            if (isCancelled) {
+                return;
+            }
+            Duration left = isFull ? silence : silence.minusNanos(System.nanoTime() - heardNanos);
+            if (left.isNegative()) {
+                receiver.ended(this, "a watch heard nothing for " + silence.toSeconds() + " s");
+            } else {
+                threads.after(left, () -> check(threads));
+            }
+        }
     }
 
     boolean hasLines() {
         return hasLines;
     }
 
-    boolean isSilent() {
-        return !isFull && System.nanoTime() - heardNanos > SILENCE.toNanos();
+    /** Whether the node has confirmed the watch, and has not been silent for too long since. */
+    boolean isServed() {
+        return hasLines && System.nanoTime() - heardNanos < silence.toNanos();
     }
 
     boolean isCancelled() {
@@ -68,48 +97,46 @@ final class WatchStream implements Flow.Subscriber<List<ByteBuffer>> {
 
     void cancel() {
         isCancelled = true;
-        if (subscription != null) {
-            subscription.cancel();
-        }
+        exchange.close();
     }
 
     /** Reads on if the watch has room again. */
     void more() {
-        if (isFull && receiver.hasRoom(MOST_WAITING / 2) && subscription != null) {
+        if (isFull && receiver.hasRoom(MOST_WAITING / 2)) {
             isFull = false;
             heardNanos = System.nanoTime();
-            subscription.request(1);
+            read();
         }
     }
 
-    @Override
-    public void onSubscribe(Flow.Subscription begun) {
+    private void read() {
         synchronized (lock) {
-            subscription = begun;
-            if (isCancelled || !receiver.isCurrent(this)) {
-                begun.cancel();
-            } else {
-                begun.request(1);
+            try {
+                int count = 1;
+                while (count > 0 && !isCancelled && !isFull) {
+                    count = exchange.poll(buffer);
+                    if (count > 0) {
+                        accept(count);
+                    }
+                }
+                if (count < 0) {
+                    receiver.ended(this, hasLines ? null : "it declined a watch");
+                }
+            } catch (IOException | RuntimeException e) {
+                receiver.ended(this, exchange.trouble(e));
             }
         }
     }
 
-    @Override
-    public void onNext(List<ByteBuffer> buffers) {
-        synchronized (lock) {
-            if (!receiver.isCurrent(this) || subscription == null) {
-                return;
-            }
-            heardNanos = System.nanoTime();
-            buffers.forEach(bytes -> splitter.accept(bytes, this::onLine));
-            if (hasLines) {
-                receiver.served(heardNanos);
-            }
-            if (receiver.hasRoom(MOST_WAITING)) {
-                subscription.request(1);
-            } else {
-                isFull = true;
-            }
+    private void accept(int count) {
+        heardNanos = System.nanoTime();
+        splitter.accept(ByteBuffer.wrap(buffer, 0, count), this::onLine);
+        if (hasLines) {
+            receiver.served(origin, heardNanos);
+        }
+        isFull = !receiver.hasRoom(MOST_WAITING);
+        if (isFull) {
+            exchange.pause();
         }
     }
 
@@ -120,12 +147,4 @@ final class WatchStream implements Flow.Subscriber<List<ByteBuffer>> {
             receiver.receive(complete);
         }
     }
-
-    @Override
-    public void onError(Throwable trouble) {
-        // The future of the response fails too, and the watch goes on from there.
-    }
-
-    @Override
-    public void onComplete() {}
 }

@@ -1,8 +1,7 @@
 package dev.minos.kv.client;
 
 import dev.minos.kv.client.internal.call.ClientJson;
-import java.net.URI;
-import java.net.http.HttpRequest;
+import dev.minos.kv.client.internal.call.Request;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -165,16 +164,17 @@ public final class Write {
         return values.keySet().iterator().next();
     }
 
-    HttpRequest.Builder request(URI origin) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(origin.resolve(path()));
-        headers.forEach(request::header);
-        return switch (kind) {
+    Request request() {
+        Request request = switch (kind) {
             case PUT ->
-                request.PUT(HttpRequest.BodyPublishers.ofByteArray(
-                        values.values().iterator().next().toArray()));
-            case DELETE -> request.DELETE();
-            case BATCH -> request.POST(HttpRequest.BodyPublishers.ofByteArray(ClientJson.object(values)));
+                Request.of("PUT", path(), values.values().iterator().next().toArray());
+            case DELETE -> Request.of("DELETE", path());
+            case BATCH -> Request.of("POST", path(), ClientJson.object(values));
         };
+        for (Map.Entry<String, String> condition : headers.entrySet()) {
+            request = request.with(condition.getKey(), condition.getValue());
+        }
+        return request;
     }
 
     private String path() {

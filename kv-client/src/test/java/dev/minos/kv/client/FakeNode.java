@@ -10,6 +10,8 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -20,6 +22,8 @@ final class FakeNode implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<Reply> replies = new ArrayDeque<>();
     final List<Asked> asked = new CopyOnWriteArrayList<>();
+
+    final Set<Integer> clientPorts = ConcurrentHashMap.newKeySet();
 
     record Asked(String line, Map<String, List<String>> headers, String body) {
         String header(String name) {
@@ -36,7 +40,7 @@ final class FakeNode implements AutoCloseable {
     }
 
     FakeNode() throws IOException {
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1000);
         server.setExecutor(threads);
         server.createContext("/", this::handle);
         server.start();
@@ -44,6 +48,7 @@ final class FakeNode implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+        clientPorts.add(exchange.getRemoteAddress().getPort());
         asked.add(new Asked(
                 exchange.getRequestMethod() + " " + exchange.getRequestURI(),
                 Map.copyOf(exchange.getRequestHeaders()),
@@ -66,7 +71,11 @@ final class FakeNode implements AutoCloseable {
     }
 
     FakeNode then(int status, String json, String... headers) {
-        return then(exchange -> {
+        return then(json(status, json, headers));
+    }
+
+    static Reply json(int status, String json, String... headers) {
+        return exchange -> {
             byte[] body = json.getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", "application/json");
             for (int i = 0; i < headers.length; i += 2) {
@@ -74,7 +83,7 @@ final class FakeNode implements AutoCloseable {
             }
             exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
             exchange.getResponseBody().write(body);
-        });
+        };
     }
 
     /** Takes the request and breaks the connection. */

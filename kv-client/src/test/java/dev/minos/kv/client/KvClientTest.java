@@ -415,6 +415,8 @@ final class KvClientTest {
         for (String wrong : List.of("", "ftp://a", "http://a/path", "http://u:p@a", "a b", "http://a?x=1")) {
             assertThrows(IllegalArgumentException.class, () -> KvClient.connect(wrong), wrong);
         }
+        Exception underscore = assertThrows(IllegalArgumentException.class, () -> KvClient.connect("kv_1:8081"));
+        assertTrue(String.valueOf(underscore.getMessage()).contains("underscore"), underscore::getMessage);
         assertEquals("http://127.0.0.1:80", Endpoints.origin("127.0.0.1:80").toString());
         assertEquals("https://[::1]:80", Endpoints.origin("https://[::1]:80/").toString());
     }

@@ -8,7 +8,6 @@ import dev.minos.kv.backup.BackupWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
@@ -16,8 +15,7 @@ import org.junit.jupiter.api.Test;
 /** The client verifies a backup while it copies it. */
 final class BackupDownloadTest {
     private static Backup copy(byte[] body, ByteArrayOutputStream out) throws IOException {
-        return new BackupDownload("n1", new ByteArrayInputStream(body), Duration.ofMinutes(1), Runnable::run)
-                .copyTo(out);
+        return new BackupDownload("n1", new ByteArrayInputStream(body)::read).copyTo(out);
     }
 
     @Test

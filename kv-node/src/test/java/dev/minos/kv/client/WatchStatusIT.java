@@ -40,7 +40,8 @@ final class WatchStatusIT {
                 network.separate(ProxiedCluster.CLIENT, new Trouble.Cut());
                 cluster.await(
                         "the black hole to show", SOON, () -> !atLeader.status().connected());
-                assertTrue(atLeader.status().silence().toSeconds() >= 7);
+                Duration silence = atLeader.status().silence();
+                assertTrue(silence.toSeconds() >= 3 && silence.toSeconds() < 5, silence::toString);
                 network.heal();
                 cluster.await(
                         "both to connect",

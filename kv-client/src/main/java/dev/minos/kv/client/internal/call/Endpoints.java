@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,9 @@ public final class Endpoints {
 
     private final List<URI> told;
     private final Set<URI> known = new LinkedHashSet<>();
+    /** The nodes whose failure has been logged, and that have not served a request since. */
+    private final Set<URI> failing = ConcurrentHashMap.newKeySet();
+
     private @Nullable URI leader;
     private int nearest;
     /** Where several Raft groups share the keys, each key has a leader of its own. */
@@ -73,6 +77,17 @@ public final class Endpoints {
         return behind(origin);
     }
 
+    /** Logs the failure of a node, once until it has {@link #served} again. */
+    public void failed(URI origin, String trouble) {
+        if (failing.add(origin)) {
+            ClientLog.info(origin + " failed, so the client tries the next node: " + trouble);
+        }
+    }
+
+    public void served(URI origin) {
+        failing.remove(origin);
+    }
+
     /** The node behind this one, of which nothing bad is known. */
     public synchronized URI behind(URI origin) {
         List<URI> all = List.copyOf(known);
@@ -100,7 +115,10 @@ public final class Endpoints {
         } catch (IllegalArgumentException e) {
             // Told below.
         }
-        throw new IllegalArgumentException("'" + text + "' is not a node address such as http://127.0.0.1:8081");
+        String reason = whole.matches("https?://[^/@]*_[^/@]*/?")
+                ? ": a host name must not contain an underscore; use another name of the host, or its IP address"
+                : " such as http://127.0.0.1:8081";
+        throw new IllegalArgumentException("'" + text + "' is not a node address" + reason);
     }
 
     public static URI originOf(URI uri) {

@@ -2,9 +2,6 @@ package dev.minos.kv.client.internal.call;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpHeaders;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -12,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -58,15 +54,17 @@ public final class ExpectedCluster {
             return DONE;
         }
         synchronized (this) {
-            return (survey == null ? survey() : survey)
-                    .copy()
-                    .completeOnTimeout(null, limit.toNanos(), TimeUnit.NANOSECONDS);
+            CompletableFuture<?> over = (survey == null ? survey() : survey).copy();
+            if (!over.isDone()) {
+                http.threads.after(limit, () -> over.complete(null));
+            }
+            return over;
         }
     }
 
     /** Makes a request that only the nodes of this cluster serve. */
-    public HttpRequest.Builder restrict(HttpRequest.Builder request, String cluster) {
-        return told.size() == 1 && cluster.equals(UNKNOWN) ? request : request.header(HEADER, cluster);
+    public Request restrict(Request request, String cluster) {
+        return told.size() == 1 && cluster.equals(UNKNOWN) ? request : request.with(HEADER, cluster);
     }
 
     /**
@@ -82,8 +80,8 @@ public final class ExpectedCluster {
     }
 
     /** Notes the cluster that a response names, if any. */
-    public void heard(URI origin, HttpHeaders response) {
-        response.firstValue(HEADER).ifPresent(cluster -> record(origin, cluster));
+    public void heard(URI origin, Head response) {
+        response.header(HEADER).ifPresent(cluster -> record(origin, cluster));
     }
 
     /** An addition to the message of a failed request; empty unless an endpoint is in another cluster than this one. */
@@ -112,10 +110,11 @@ public final class ExpectedCluster {
     private synchronized CompletableFuture<?> survey() {
         if (survey == null || survey.isDone()) {
             CompletableFuture<@Nullable Void> over = new CompletableFuture<>();
-            CompletableFuture.allOf(
-                            told.stream().map(origin -> ask(origin, over)).toArray(CompletableFuture<?>[]::new))
+            CompletableFuture.allOf(told.stream()
+                            .map(origin -> CompletableFuture.runAsync(() -> ask(origin, over), http.threads))
+                            .toArray(CompletableFuture<?>[]::new))
                     .whenComplete((all, someFailed) -> over.complete(null));
-            survey = over.thenRunAsync(this::choose, http.executor());
+            survey = over.thenRunAsync(this::choose, http.threads);
         }
         return survey;
     }
@@ -124,32 +123,19 @@ public final class ExpectedCluster {
      * A cluster that is large enough to have all the endpoints ends the survey soon, so that a hanging node costs little. A
      * smaller one, such as a node that has started alone on an empty disk, leaves the others a whole attempt to respond.
      */
-    private CompletableFuture<?> ask(URI origin, CompletableFuture<@Nullable Void> over) {
-        HttpRequest request = settings.authorize(HttpRequest.newBuilder(origin.resolve("/status")))
-                .build();
-        CompletableFuture<HttpResponse<byte[]>> exchange =
-                http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
-        return exchange.copy()
-                .orTimeout(settings.attempt().toNanos(), TimeUnit.NANOSECONDS)
-                .whenComplete((response, failure) -> exchange.cancel(true))
-                .thenAccept(response -> {
-                    Map<String, @Nullable Object> status = fields(response.body());
-                    if (status.get("cluster") instanceof String cluster) {
-                        record(origin, cluster);
-                    }
-                    if (ClientJson.objects(status, "members").size() >= told.size()) {
-                        long graceNanos =
-                                Math.min(GRACE.toNanos(), settings.deadline().toNanos() / 4);
-                        over.completeOnTimeout(null, graceNanos, TimeUnit.NANOSECONDS);
-                    }
-                });
-    }
-
-    private static Map<String, @Nullable Object> fields(byte[] body) {
-        try {
-            return ClientJson.read(body);
-        } catch (IOException notANode) {
-            return Map.of();
+    private void ask(URI origin, CompletableFuture<@Nullable Void> over) {
+        try (Exchange exchange = http.exchange(origin, settings.authorize(Request.of("GET", "/status")))) {
+            exchange.send(settings.attempt());
+            Map<String, @Nullable Object> status = ClientJson.read(exchange.readAll(settings.attempt()));
+            if (status.get("cluster") instanceof String cluster) {
+                record(origin, cluster);
+            }
+            if (ClientJson.objects(status, "members").size() >= told.size()) {
+                long graceNanos = Math.min(GRACE.toNanos(), settings.deadline().toNanos() / 4);
+                http.threads.after(Duration.ofNanos(graceNanos), () -> over.complete(null));
+            }
+        } catch (IOException noNodeResponded) {
+            // This endpoint has no vote.
         }
     }
 

@@ -2,7 +2,6 @@ package dev.minos.kv.client.internal.call;
 
 import dev.minos.kv.client.Level;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +25,8 @@ public record Settings(List<URI> endpoints, @Nullable String token, Level level,
     }
 
     /** Adds the token, if there is one. */
-    public HttpRequest.Builder authorize(HttpRequest.Builder request) {
-        return token == null ? request : request.header("Authorization", "Bearer " + token);
+    public Request authorize(Request request) {
+        return token == null ? request : request.with("Authorization", "Bearer " + token);
     }
 
     @Override

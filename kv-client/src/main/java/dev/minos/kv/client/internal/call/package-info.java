@@ -1,6 +1,6 @@
 /**
- * The parts that the client's calls share: settings, endpoints, connections, idempotency keys and JSON. Start at
- * {@code Endpoints} and {@code Connections}. Not API.
+ * The parts that the client's calls share: settings, endpoints, connections, threads, idempotency keys and JSON. Start at
+ * {@code Endpoints} and {@code Exchange}. Not API.
  */
 @NullMarked
 package dev.minos.kv.client.internal.call;

@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /**
- * Splits UTF-8 into lines at CR, LF or CRLF. The line subscriber of the JDK's HTTP client takes quadratic time, which is
- * seconds for a large value. One thread at a time.
+ * Splits UTF-8 into lines at CR, LF or CRLF. It takes the bytes as they arrive, where a reader would block.
+ * One thread at a time.
  */
 public final class LineSplitter {
     private ByteArrayOutputStream line = new ByteArrayOutputStream();
