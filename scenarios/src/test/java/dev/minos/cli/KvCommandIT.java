@@ -438,6 +438,15 @@ final class KvCommandIT {
             shell.await(first, output, "elected, token ");
             assertTrue(kv("elect", "boss").startsWith("0 one\ttoken "));
             assertEquals("1 minos: Another candidate leads 'boss'.\n", kv("elect", "boss", "two", "--wait", "100ms"));
+            // A candidate that is stopped leaves the queue, or the last one below would wait for an hour.
+            Process waiting = shell.begin("exec " + elect + "waiting", shell.newOutput());
+            try {
+                Await.until("its ticket", () -> kv("list", ".queue").contains("boss"));
+            } finally {
+                waiting.destroy();
+            }
+            assertTrue(waiting.waitFor(1, TimeUnit.MINUTES));
+            assertFalse(kv("list", ".queue").contains("boss"));
             first.destroy();
             assertTrue(first.waitFor(1, TimeUnit.MINUTES));
         } finally {

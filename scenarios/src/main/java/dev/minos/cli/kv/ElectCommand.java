@@ -59,7 +59,9 @@ public final class ElectCommand extends KvSubcommand {
         }
         Duration patience = wait == null ? WITHOUT_END : Connection.duration("--wait", wait);
         Duration timeToLive = Connection.duration("--ttl", ttl);
-        Optional<Leadership> won = client.election(name).campaign(value, timeToLive, patience);
+        String own = value;
+        Optional<Leadership> won =
+                Holder.inQueue(client, () -> client.election(name).campaign(own, timeToLive, patience));
         if (won.isEmpty()) {
             return no("Another candidate leads '" + name + "'.");
         }

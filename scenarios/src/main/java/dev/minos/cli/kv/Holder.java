@@ -3,6 +3,7 @@ package dev.minos.cli.kv;
 import dev.minos.fault.internal.support.Proc;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.fault.internal.support.Waiting;
+import dev.minos.kv.client.KvClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +29,26 @@ record Holder(
         Supplier<Duration> remaining,
         Runnable release) {
     private static final Duration END_PATIENCE = Duration.ofSeconds(5);
+
+    /** A wait for a lock or a leadership. */
+    interface Wait<T> {
+        T get() throws InterruptedException;
+    }
+
+    /** If the process is stopped meanwhile, it leaves the queue, so that the waiters behind it need not outlast its lease. */
+    static <T> T inQueue(KvClient client, Wait<T> wait) throws InterruptedException {
+        Thread hook = new Thread(client::close, "leave-queue");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            return wait.get();
+        } finally {
+            if (!Threads.removeHook(hook)) {
+                // The JVM halts when the hook has ended. Until then, this thread must neither report nor start
+                // anything.
+                new CountDownLatch(1).await();
+            }
+        }
+    }
 
     /** Waits until it is lost; so there is never an exit code. */
     Optional<Integer> await() throws InterruptedException {

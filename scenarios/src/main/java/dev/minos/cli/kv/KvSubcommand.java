@@ -31,6 +31,10 @@ public abstract class KvSubcommand implements Callable<Integer> {
     /** The key is absent, a condition did not hold: an answer, and not the one that was hoped for. */
     static final int NO = 1;
 
+    /** Held here, because java.util.logging forgets the level of a logger that is not referenced. */
+    private static final java.util.logging.Logger CLIENT_LOG =
+            java.util.logging.Logger.getLogger("dev.minos.kv.client");
+
     private static final char NO_TEXT = '\uFFFD';
 
     @Mixin
@@ -62,6 +66,8 @@ public abstract class KvSubcommand implements Callable<Integer> {
             throw new UsageException(
                     "An argument is not valid UTF-8; pass binary values with --file or on standard input.");
         }
+        // A command reports failures in its own words.
+        CLIENT_LOG.setLevel(java.util.logging.Level.OFF);
         try (KvClient client = connection.open()) {
             int code = with(client);
             // What was asked for has happened: to say that it has not would make people ask again.

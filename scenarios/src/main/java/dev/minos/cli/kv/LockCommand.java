@@ -43,7 +43,8 @@ public final class LockCommand extends KvSubcommand {
     int with(KvClient client) throws IOException, InterruptedException {
         String owner = "pid " + ProcessHandle.current().pid();
         Duration timeToLive = Connection.duration("--ttl", ttl);
-        Optional<Lease> lock = client.lock(name, owner, timeToLive, Connection.duration("--wait", wait));
+        Duration patience = Connection.duration("--wait", wait);
+        Optional<Lease> lock = Holder.inQueue(client, () -> client.lock(name, owner, timeToLive, patience));
         if (lock.isEmpty()) {
             return no("Another client holds the lock '" + name + "'.");
         }
