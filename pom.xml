@@ -399,6 +399,13 @@
         </plugins>
       </build>
     </profile>
+    <!-- etcd's Java client, for evidence/clients/run. -->
+    <profile>
+      <id>jetcd</id>
+      <dependencies>
+        <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>0.8.5</version></dependency>
+      </dependencies>
+    </profile>
     <!-- The launcher of JUnit, for compat/programs/run. -->
     <profile>
       <id>console</id>

@@ -45,7 +45,7 @@ final class JavaClientApi implements RegistryApi {
         };
     }
 
-    private static Session calling(IntPredicate call) {
+    static Session calling(IntPredicate call) {
         return new Session() {
             @Override
             public boolean perform(int key) {
