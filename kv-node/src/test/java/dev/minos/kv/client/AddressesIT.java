@@ -59,7 +59,7 @@ final class AddressesIT {
         try (TestCluster secured = TestCluster.prepareSecured(
                                 directory.resolve("secured"), 1, tls.client(), "unused", Issued.flags(tls))
                         .start();
-                TestCluster plain = TestCluster.embedded(directory.resolve("plain"), 1);
+                TestCluster plain = TestCluster.embedded(directory.resolve("plain"), 1, "--allowed-hosts=kv.test");
                 ServerSocket silentTls = silentBeside(secured);
                 ServerSocket silent = silentBeside(plain)) {
             for (String host : List.of("127.0.0.3", "127.0.0.4")) {

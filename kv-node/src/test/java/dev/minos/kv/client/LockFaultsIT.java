@@ -131,8 +131,8 @@ final class LockFaultsIT {
             while (!isOver) {
                 Optional<?> acquired =
                         (Optional<?>) type.getMethod("lock", String.class, String.class, Duration.class, Duration.class)
-                                .invoke(client, NAME, "holder", TTL, Duration.ofMinutes(2));
-                try (AutoCloseable lock = (AutoCloseable) acquired.orElseThrow()) {
+                                .invoke(client, NAME, "holder", TTL, Duration.ofMinutes(1));
+                try (AutoCloseable lock = (AutoCloseable) acquired.orElseThrow(() -> new AssertionError("a waiter starved: " + counts))) {
                     long from = System.nanoTime();
                     TimeUnit.MILLISECONDS.sleep(30); // the work
                     long to = System.nanoTime();
@@ -142,7 +142,8 @@ final class LockFaultsIT {
                         count.incrementAndGet();
                     }
                 }
-                TimeUnit.MILLISECONDS.sleep(100); // the pace, without which the released client would always win again
+                // The released client does not queue, so it rarely wins unless the queue is sometimes empty.
+ TimeUnit.MILLISECONDS.sleep(type == KvClient.class ? 600 : 100);
             }
             return count.get();
         }
