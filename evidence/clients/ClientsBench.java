@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
@@ -43,7 +44,11 @@ public final class ClientsBench {
                 IntFunction<CompletableFuture<?>> put = key -> patient.async().put("bench-" + key, RegistryApi.VALUE);
                 burst(Load.KEYS, put);
                 burst(Load.KEYS, theirs::put);
-                compare(rows(ours, patient, theirs));
+                List<Row> rows = new ArrayList<>(rows(ours, patient, theirs));
+                HttpApi bare = new HttpApi(minos);
+                rows.add(new Row("PUT 64, bare sockets", 64, () -> bare.open(Request.PUT, minos.awaitLeader()), () -> theirs.open(Request.PUT, "")));
+                rows.removeIf(row -> !row.name().matches(System.getProperty("only", ".*")));
+                compare(rows);
                 int count = Integer.getInteger("async", 100_000);
                 print(count + " asynchronous puts", List.of(burst(count, put)), List.of(burst(count, theirs::put)));
             }
@@ -60,7 +65,7 @@ public final class ClientsBench {
             }
         }
         rows.add(new Row("LOCK 40", 40, () -> JavaClientApi.calling(key -> lock(kv)), () -> JavaClientApi.calling(theirs.locker())));
-        return rows.stream().filter(row -> row.name().matches(System.getProperty("only", ".*"))).toList();
+        return rows;
     }
 
     private static boolean lock(KvClient kv) {
@@ -73,11 +78,13 @@ public final class ClientsBench {
 
     private static void compare(List<Row> rows) throws Exception {
         // Our nodes compile their code while they run; of etcd, only the client does.
-        measure(rows.get(0).ours(), rows.get(0).threads(), 20_000);
+        measure(rows.get(0).ours(), rows.get(0).threads(), 12_000);
         for (Row row : rows) {
             measure(row.ours(), row.threads(), 3000);
-            measure(row.theirs(), row.threads(), 1500);
+            measure(row.theirs(), row.threads(), 1000);
         }
+        // Puts are measured last, when the nodes have compiled what they share with the other requests.
+        Collections.reverse(rows);
         for (Row row : rows) {
             List<Figure> ours = new ArrayList<>();
             List<Figure> theirs = new ArrayList<>();
