@@ -56,8 +56,10 @@ final class AddressesIT {
                 Stream.of(3, 2, 1, 4)
                         .map(n -> "127.0.0." + n + " kv.test other.test")
                         .toList());
+        String[] flags = Stream.concat(Stream.of(Issued.flags(tls)), Stream.of("--allowed-hosts=kv.test"))
+                .toArray(String[]::new);
         try (TestCluster secured = TestCluster.prepareSecured(
-                                directory.resolve("secured"), 1, tls.client(), "unused", Issued.flags(tls))
+                                directory.resolve("secured"), 1, tls.client(), "unused", flags)
                         .start();
                 TestCluster plain = TestCluster.embedded(directory.resolve("plain"), 1, "--allowed-hosts=kv.test");
                 ServerSocket silentTls = silentBeside(secured);

@@ -132,7 +132,8 @@ final class LockFaultsIT {
                 Optional<?> acquired =
                         (Optional<?>) type.getMethod("lock", String.class, String.class, Duration.class, Duration.class)
                                 .invoke(client, NAME, "holder", TTL, Duration.ofMinutes(1));
-                try (AutoCloseable lock = (AutoCloseable) acquired.orElseThrow(() -> new AssertionError("a waiter starved: " + counts))) {
+                try (AutoCloseable lock =
+                        (AutoCloseable) acquired.orElseThrow(() -> new AssertionError("a waiter starved: " + counts))) {
                     long from = System.nanoTime();
                     TimeUnit.MILLISECONDS.sleep(30); // the work
                     long to = System.nanoTime();
@@ -143,7 +144,7 @@ final class LockFaultsIT {
                     }
                 }
                 // The released client does not queue, so it rarely wins unless the queue is sometimes empty.
- TimeUnit.MILLISECONDS.sleep(type == KvClient.class ? 600 : 100);
+                TimeUnit.MILLISECONDS.sleep(type == KvClient.class ? 600 : 100);
             }
             return count.get();
         }
