@@ -8,7 +8,6 @@ import java.net.StandardSocketOptions;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
-import java.time.Duration;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -50,12 +49,11 @@ final class Connection {
     }
 
     /** @param tls null for plain HTTP */
-    void connect(Duration timeout, @Nullable SSLSocketFactory tls) throws IOException {
+    void connect(@Nullable SSLSocketFactory tls) throws IOException {
         int usualPort = tls == null ? 80 : 443;
         int port = origin.getPort() < 0 ? usualPort : origin.getPort();
-        int millis = (int) Math.max(1, Math.min(Integer.MAX_VALUE, timeout.toMillis()));
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        channel.socket().connect(new InetSocketAddress(address, port), millis);
+        channel.connect(new InetSocketAddress(address, port));
         http.bind(tls == null ? plain : handshake(tls, port));
     }
 

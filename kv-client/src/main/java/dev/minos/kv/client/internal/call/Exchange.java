@@ -15,8 +15,10 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocketFactory;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpEntity;
 import org.jspecify.annotations.Nullable;
@@ -97,16 +99,36 @@ public final class Exchange implements AutoCloseable {
             Connection fresh = pool.create(origin, address);
             use(fresh);
             try {
-                fresh.connect(pool.connectTimeout, pool.tlsFor(origin));
+                open(fresh);
                 return fresh;
             } catch (IOException e) {
                 pool.avoid(fresh);
                 pool.discard(fresh);
                 // A rejected certificate explains more than an address where no server listens.
-                failure = failure instanceof SSLException ? failure : e;
+                failure = failure != null && isRejection(failure) ? failure : e;
             }
         }
         throw Objects.requireNonNull(failure);
+    }
+
+    /** The time limit includes the handshake, so that a silent address leaves time for the next. */
+    private void open(Connection fresh) throws IOException {
+        SSLSocketFactory tls = pool.tlsFor(origin);
+        AtomicBoolean isLate = new AtomicBoolean();
+        Future<?> limit = pool.threads.after(pool.connectTimeout, () -> {
+            isLate.set(true);
+            fresh.close();
+        });
+        try {
+            fresh.connect(tls);
+        } catch (IOException e) {
+            throw isLate.get() ? new SocketTimeoutException() : e;
+        } finally {
+            limit.cancel(false);
+        }
+        if (isLate.get()) {
+            throw new SocketTimeoutException();
+        }
     }
 
     /** Resolves on another thread, because nothing can end the wait for a name server. */
