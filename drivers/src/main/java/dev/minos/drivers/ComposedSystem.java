@@ -56,7 +56,8 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
     public static ProjectLayout.Store store(SystemDescription description, List<String> nodes) {
         ComposeSettings settings = description.compose();
         String name = settings.store().isEmpty() ? description.name() : settings.store();
-        return new ProjectLayout.Store(name, settings.ports(), nodes.isEmpty() ? settings.nodes() : nodes);
+        return new ProjectLayout.Store(
+                name, settings.ports(), nodes.isEmpty() ? settings.nodes() : nodes, description.secrets());
     }
 
     @Override
@@ -204,7 +205,7 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
 
         @Override
         public String masked(String text) {
-            return layout.roles.masked(text);
+            return layout.masked(text);
         }
 
         @Override

@@ -87,7 +87,7 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
             long seed,
             Rig rig)
             throws IOException {
-        super(nodes, description.ports(), directory, seed, rig);
+        super(nodes, description.ports(), directory, seed, rig, description.secrets());
         this.description = description;
         this.launch = Objects.requireNonNull(description.launch(), "an external cluster has no nodes to start");
         Set<String> used = new HashSet<>(description.driver().placeholders());
@@ -101,7 +101,6 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
                     Files.createDirectories(directory(node)),
                     disk(node),
                     (command, environment, onExit) -> newProcess(node, command, environment, onExit),
-                    this::writeConfiguration,
                     () -> starting(node));
             NodeLauncher launcher = new NodeLauncher(launch, site, valuesAt(node, nodes), nodeOptions);
             launchers.put(node, launcher);

@@ -8,13 +8,13 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,22 +95,28 @@ public final class FaultLog implements AutoCloseable {
 
     private final OutputStream out;
     private final LongSupplier nanos;
+    private final UnaryOperator<String> filter;
     private final List<Consumer<Entry>> listeners = new CopyOnWriteArrayList<>();
 
-    private FaultLog(OutputStream out, LongSupplier nanos) {
+    private FaultLog(OutputStream out, LongSupplier nanos, UnaryOperator<String> filter) {
+        this.filter = filter;
         this.out = out;
         this.nanos = nanos;
     }
 
     /** A new log; {@code nanos} is the run's clock. */
     public static FaultLog create(Path file, LongSupplier nanos) throws IOException {
-        return new FaultLog(
-                Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING), nanos);
+        return create(file, nanos, UnaryOperator.identity());
+    }
+
+    /** A new log whose lines pass through a filter before they are written. Not API. */
+    public static FaultLog create(Path file, LongSupplier nanos, UnaryOperator<String> filter) throws IOException {
+        return new FaultLog(Files.newOutputStream(file), nanos, filter);
     }
 
     /** A log that stores nothing and only notifies its listeners. */
     public static FaultLog unwritten(LongSupplier nanos) {
-        return new FaultLog(OutputStream.nullOutputStream(), nanos);
+        return new FaultLog(OutputStream.nullOutputStream(), nanos, UnaryOperator.identity());
     }
 
     /** Adds a listener for every entry; it is called on the thread that made the entry. */
@@ -123,7 +129,7 @@ public final class FaultLog implements AutoCloseable {
     }
 
     void write(Entry entry) throws IOException {
-        byte[] line = (entry.json() + "\n").getBytes(StandardCharsets.UTF_8);
+        byte[] line = (filter.apply(entry.json()) + "\n").getBytes(StandardCharsets.UTF_8);
         synchronized (this) {
             out.write(line);
         }

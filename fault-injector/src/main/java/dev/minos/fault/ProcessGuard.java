@@ -117,7 +117,7 @@ public final class ProcessGuard implements AutoCloseable {
         }
     }
 
-    /** Removes a directory at the end. Its path must have no blanks, and it must be empty unless it is named {@code minos-config-*}. */
+    /** Removes an empty directory at the end. Its path must have no blanks. */
     public synchronized void removeAtEnd(Path directory) throws IOException {
         directories.add(directory);
         tell("d " + directory);

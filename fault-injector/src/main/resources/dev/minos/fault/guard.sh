@@ -64,7 +64,6 @@ while [ $quiet -lt 3 ] && [ $rounds -lt 40 ]; do
 done
 
 for directory in $directories; do
-    case $directory in */minos-config-*) rm -f "$directory"/* ;; esac
     tries=0
     while [ -d "$directory" ] && ! rmdir "$directory" 2>/dev/null && [ $tries -lt 100 ]; do # a starved process ends slowly
         tries=$((tries + 1))

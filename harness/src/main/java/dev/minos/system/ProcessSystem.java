@@ -64,9 +64,15 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
      */
     protected ProcessSystem(List<String> nodes, List<Port> ports, Path directory, long seed, Rig rig)
             throws IOException {
+        this(nodes, ports, directory, seed, rig, Secrets.NONE);
+    }
+
+    /** Creates a cluster whose nodes work in a private directory if there are secrets. This constructor is not API. */
+    protected ProcessSystem(List<String> nodes, List<Port> ports, Path directory, long seed, Rig rig, Secrets secrets)
+            throws IOException {
         this.nodes = List.copyOf(nodes);
         this.directory = directory.toAbsolutePath();
-        this.wiring = Wiring.of(nodes, new PortPlan(ports), directory, seed, rig);
+        this.wiring = Wiring.of(nodes, new PortPlan(ports), directory, seed, rig, secrets);
         this.means = means(rig, seed);
     }
 
@@ -115,14 +121,6 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
             local.filterLog(Secrets.of(this)::masked);
         }
         return process;
-    }
-
-    /**
-     * Writes a file of a node's configuration, so that its secrets stay out of the run's directory. This method is not
-     * API.
-     */
-    protected final void writeConfiguration(Path file, String text) throws IOException {
-        wiring.hosts().writeConfiguration(file, text, Secrets.of(this));
     }
 
     /**

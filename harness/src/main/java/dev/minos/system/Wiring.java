@@ -13,8 +13,10 @@ import dev.minos.system.internal.host.LocalHosts;
 import dev.minos.system.internal.host.NodeHosts;
 import dev.minos.system.internal.host.PortPlan;
 import dev.minos.system.internal.host.Ports;
+import dev.minos.system.internal.host.PrivateDirectory;
 import dev.minos.system.internal.host.RemoteHosts;
 import dev.minos.system.internal.host.SocketRoute;
+import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -63,19 +65,26 @@ public final class Wiring {
     }
 
     /** The wiring that the rig specifies; nodes of this machine get a directory each in the one that is given. */
-    static Wiring of(List<String> nodes, PortPlan ports, Path directory, long seed, Rig rig) throws IOException {
+    static Wiring of(List<String> nodes, PortPlan ports, Path directory, long seed, Rig rig, Secrets secrets)
+            throws IOException {
         HostsFile hosts = rig.hosts();
         if (hosts != null) {
             return onHosts(nodes, ports, hosts);
         }
-        return rig.network() == Kind.NAMESPACE
-                ? inNamespaces(nodes, ports, directory, seed, rig.capture())
-                : behindProxies(nodes, ports, directory, seed);
+        PrivateDirectory files = PrivateDirectory.of(directory.toAbsolutePath().resolveSibling(""), secrets);
+        try {
+            return rig.network() == Kind.NAMESPACE
+                    ? inNamespaces(nodes, ports, directory, files, seed, rig.capture())
+                    : behindProxies(nodes, ports, directory, files, seed);
+        } catch (IOException | RuntimeException e) {
+            ForEach.closeAfter(e, files);
+            throw e;
+        }
     }
 
     /** Ports on loopback, and a proxy for each directed link. */
-    private static Wiring behindProxies(List<String> nodes, PortPlan ports, Path directory, long seed)
-            throws IOException {
+    private static Wiring behindProxies(
+            List<String> nodes, PortPlan ports, Path directory, PrivateDirectory files, long seed) throws IOException {
         if (NamespaceTestbed.inside()) {
             Interface.LOOPBACK.up();
         }
@@ -84,22 +93,29 @@ public final class Wiring {
         Map<String, Map<String, InetSocketAddress>> addresses = new LinkedHashMap<>();
         ports.ports().forEach(port -> addresses.put(port.name(), byNode(nodes, node -> free.next())));
         ProxyNetwork network = ProxyNetwork.open(Objects.requireNonNull(addresses.get(ports.peer())), seed);
-        return new Wiring(Kind.PROXY, ports, addresses, network, new LocalHosts(directory, null));
+        return new Wiring(Kind.PROXY, ports, addresses, network, new LocalHosts(nodes, directory, files, null));
     }
 
     /** An address of its own for each node; only inside a testbed that runs in namespaces itself. */
     private static Wiring inNamespaces(
-            List<String> nodes, PortPlan ports, Path directory, long seed, @Nullable Path capture) throws IOException {
+            List<String> nodes,
+            PortPlan ports,
+            Path directory,
+            PrivateDirectory files,
+            long seed,
+            @Nullable Path capture)
+            throws IOException {
         Map<String, Integer> numbers = ports.numbered(CLIENT_BASE, PEER_BASE);
         int peerPort = Objects.requireNonNull(numbers.get(ports.peer()));
+        Path packets = capture == null ? null : files.standIn(capture);
         NamespaceNetwork network =
-                NamespaceNetwork.open(new NamespaceNetwork.Settings(nodes, peerPort, Carrier.best(), seed, capture));
+                NamespaceNetwork.open(new NamespaceNetwork.Settings(nodes, peerPort, Carrier.best(), seed, packets));
         return new Wiring(
                 Kind.NAMESPACE,
                 ports,
                 at(nodes, network::address, numbers),
                 network,
-                new LocalHosts(directory, network));
+                new LocalHosts(nodes, directory, files, network));
     }
 
     /** The addresses of hosts; clients use the same network as nodes do, from another address. */

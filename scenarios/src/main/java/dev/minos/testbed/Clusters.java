@@ -13,8 +13,10 @@ import dev.minos.scenario.internal.record.baseline.BaselineMeter;
 import dev.minos.scenario.internal.record.baseline.Capacity;
 import dev.minos.search.generate.Workloads;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.host.PrivateDirectory;
 import dev.minos.system.internal.spi.ExactWorkloads;
 import dev.minos.system.internal.spi.ForwardingSystem;
+import dev.minos.system.internal.spi.Secrets;
 import dev.minos.system.internal.spi.Simulated;
 import dev.minos.testbed.builtin.Catalogue;
 import java.io.IOException;
@@ -72,6 +74,11 @@ public final class Clusters implements Systems {
     }
 
     @Override
+    public Secrets secrets() {
+        return place.store().secrets();
+    }
+
+    @Override
     public boolean reportsLeader() {
         return !place.carriesMessages();
     }
@@ -82,10 +89,14 @@ public final class Clusters implements Systems {
         if (place.store() instanceof Store.Minos) {
             return null;
         }
-        return place.isLocal()
-                ? experiment.doubt(scenario, new RunDirectory(directory.resolve("disks")), stopped)
-                : "only on this machine can Minos find out whether the store keeps data outside {data}, where disk faults"
-                        + " cannot reach it; run the scenario without --hosts";
+        if (!place.isLocal()) {
+            return "only on this machine can Minos find out whether the store keeps data outside {data}, where disk"
+                    + " faults cannot reach it; run the scenario without --hosts";
+        }
+        // The experiment copies the nodes' files, and starts a second cluster on them.
+        try (PrivateDirectory files = PrivateDirectory.of(directory, secrets())) {
+            return experiment.doubt(scenario, new RunDirectory(files.standIn(directory.resolve("disks"))), stopped);
+        }
     }
 
     @Override
@@ -104,7 +115,7 @@ public final class Clusters implements Systems {
         List<String> found = new ArrayList<>();
         Consumer<String> warn = text -> {
             warnings.accept("warning: " + text);
-            found.add(text.replaceAll("\\s*\\R\\s*", " "));
+            found.add(secrets().masked(text).replaceAll("\\s*\\R\\s*", " "));
         };
         if (described.probe(null, note -> {}, warn, stopped)) {
             preflight = null;

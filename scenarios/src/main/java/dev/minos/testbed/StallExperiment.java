@@ -1,7 +1,6 @@
 package dev.minos.testbed;
 
 import dev.minos.fault.internal.namespace.NamespaceTestbed;
-import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.describe.file.Suite;
@@ -50,7 +49,7 @@ final class StallExperiment {
             NamespaceTestbed.runSilently(StallExperiment.class, directories, stopped);
             return doubt(new RecordedRun(again).stored());
         } finally {
-            Trees.remove(again);
+            RunDirectory.delete(again);
         }
     }
 

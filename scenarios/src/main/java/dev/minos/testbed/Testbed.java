@@ -14,7 +14,6 @@ import dev.minos.search.strategy.Nightly;
 import dev.minos.testbed.builtin.Catalogue;
 import dev.minos.testbed.fit.Fitting;
 import dev.minos.yaml.internal.Suggestion;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -173,12 +172,10 @@ public final class Testbed {
                 new Suite(scenario.name(), scenario.description(), List.of(scenario)), List.of(), place, told::println);
         RunDirectory directory = RunDirectory.create(out, suite.name(), Instant.now(), seed);
         Clusters clusters = new Clusters(place, seed, Links.AS_NEEDED, told::println);
-        ScenarioRun.Setup setup =
-                new ScenarioRun.Setup(seed, null, command, clusters, new Console(told, false, text -> text));
-        RunResult result;
-        try (Closeable masking = Masking.of(place.store().secrets(), directory.path(), told::println)) {
-            result = new SuiteRun(suite, setup, directory, ended -> {}).run().get(0);
-        }
+        ScenarioRun.Setup setup = new ScenarioRun.Setup(
+                seed, null, command, clusters, new Console(told, false, clusters.secrets()::masked));
+        RunResult result =
+                new SuiteRun(suite, setup, directory, ended -> {}).run().get(0);
         try {
             ReportPage.write(directory.path());
         } catch (IOException e) {

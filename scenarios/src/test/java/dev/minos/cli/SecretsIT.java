@@ -16,9 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,11 +36,26 @@ final class SecretsIT {
     private static final String LITERAL =
             "environment: {STORE_PASSWORD: swordfish}\nfiles: {data/a.conf: 'login swordfish'}\n";
 
+    private static final String SAVES = """
+            print('using', os.environ['A'])
+            for name in 'own.txt', data + '/users': open(name, 'w').write(os.environ['A'])""";
+    private static final String VARIABLE = """
+            environment: {A: '{secret:MY_LOGIN}'}
+            files: {data/a.conf: '{secret:MY_LOGIN}', b.conf: '{secret:MY_LOGIN}'}
+            """;
+
     private ScriptedStore store = new ScriptedStore(Path.of(""));
 
     @BeforeEach
     void place(@TempDir Path directory) {
         store = new ScriptedStore(directory);
+    }
+
+    @AfterEach
+    void removePrivateDirectories() throws IOException {
+        for (Path directory : privateDirectories()) {
+            Trees.remove(directory);
+        }
     }
 
     @Test
@@ -104,53 +121,74 @@ final class SecretsIT {
         }
 
         assertTrue(Files.readString(log).startsWith("using ***"));
-        Path hidden = Files.readSymbolicLink(log.resolveSibling("a.conf")).getParent();
-        assertTrue(Waiting.until(() -> !Files.exists(hidden), Duration.ofSeconds(30)), "the guard deletes " + hidden);
+
         assertEquals(List.of(), leaks());
     }
 
     @ParameterizedTest
     @CsvSource({"run, any", "run, namespace", "search, any"})
     @TakesLong
-    void aKilledTestbedLeavesNoSecretInTheFilesOfItsNodes(String command, String network) throws Exception {
+    void aKillOfEveryProcessLeavesNoSecretAndNamesTheNodesFiles(String command, String network) throws Exception {
         assumeTrue(network.equals("any") || NamespaceTestbed.obstacle() == null, NamespaceTestbed::obstacle);
-        store.write(
-                "for name in 'own.txt', data + '/users': open(name, 'w').write(os.environ['A'])",
-                "network: " + network
-                        + "\nenvironment: {A: '{secret:MY_LOGIN}'}\nfiles: {data/a.conf: '{secret:MY_LOGIN}', b.conf: '{secret:MY_LOGIN}'}\n");
+        store.write(SAVES, "network: " + network + "\n" + VARIABLE);
         String line = command.equals("run") ? store.run() + " --time 60s" : store.search();
         Map<String, String> variables = Map.of("MY_LOGIN", SECRET);
 
         try (CommandProcess minos =
                 CommandProcess.start(store.directory(), variables, (line + " --out " + store.runs()).split(" "))) {
-            Await.until(minos::output, Duration.ofSeconds(60), () -> leaksOf("users"));
-            minos.process().destroyForcibly().waitFor();
+            Await.until(minos::output, Duration.ofSeconds(60), () -> has("history.jsonl", "invoke"));
+            List<ProcessHandle> all =
+                    new ArrayList<>(minos.process().descendants().toList());
+            all.add(minos.process().toHandle());
+            all.forEach(ProcessHandle::destroyForcibly);
+            minos.process().waitFor();
         }
 
-        Await.until(
-                "the notice of the moved files",
-                Duration.ofSeconds(60),
-                () -> !files("masked.txt").isEmpty());
         assertEquals(List.of(), leaks());
-        assertEquals(
-                "*".repeat(SECRET.length()), Files.readString(files("own.txt").get(0)));
-        Path moved =
-                Path.of(Files.readString(files("masked.txt").get(0)).strip().replaceFirst(".* moved to ", ""));
-        try (Stream<Path> files = Files.walk(moved)) {
+        assertTrue(has("history.jsonl", "invoke") && has("node.log", "using ***"));
+        try (Stream<Path> files = Files.walk(privateDirectories().get(0))) {
             assertTrue(files.anyMatch(file -> file.endsWith("users") && leaks(file)), "the data is kept");
-        } finally {
-            Trees.remove(moved);
         }
     }
 
-    private boolean leaksOf(String name) throws IOException {
-        return files(name).stream().anyMatch(SecretsIT::leaks);
+    @Test
+    @TakesLong
+    void aRunThatPassesHasMaskedFilesAndNoPrivateDirectory() throws Exception {
+        store.write(SAVES, VARIABLE + "after-start: [sh, -c, 'echo $A; rm {home}/tried || ! touch {home}/tried']\n");
+
+        store.minos(0, store.run(), Map.of("MY_LOGIN", SECRET));
+
+        assertEquals(List.of(), leaks());
+        assertTrue(has("own.txt", "***") && has("b.conf", "***") && has("status.jsonl", "***"));
+        assertEquals(List.of(), privateDirectories());
+    }
+
+    private boolean has(String name, String text) throws IOException {
+        try {
+            for (Path file : files(name)) {
+                if (Files.readString(file, ISO_8859_1).contains(text)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (NoSuchFileException deleted) {
+            return false;
+        }
+    }
+
+    private List<Path> privateDirectories() throws IOException {
+        List<Path> named = new ArrayList<>();
+        for (Path note : files("minos-private-.*\\.txt")) {
+            named.add(Path.of(Files.readAllLines(note).get(1)));
+        }
+        return named;
     }
 
     /** A running search deletes files while they are listed. */
     private List<Path> files(String name) throws IOException {
         try (Stream<Path> files = Files.walk(store.runs())) {
-            return files.filter(file -> file.endsWith(name)).toList();
+            return files.filter(file -> file.getFileName().toString().matches(name))
+                    .toList();
         } catch (NoSuchFileException | UncheckedIOException changing) {
             return List.of();
         }

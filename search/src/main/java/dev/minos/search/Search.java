@@ -343,16 +343,14 @@ public final class Search {
         job.between = "judging an episode";
         job.latest.addAll(0, next.parts());
         boolean hasPassed = results.stream().allMatch(result -> result.conclusion() == Conclusion.EXPECTED);
-        if (!hasPassed) {
-            results.forEach(result -> directory.masked().maskAll(result.directory(), listener::line));
-        }
+
         if (hasPassed && job.use.owner != null && scope.padsValues() && !knowsValues.get()) {
             // The probe of the values follows, but another job may end its recording first.
             episodes.awaitValues();
         }
         List<Found> found = recorder.judge(job.warm, job.use, next, results);
         for (RunResult result : results) {
-            Trees.remove(result.directory());
+            RunDirectory.delete(result.directory());
         }
 
         for (int i = 0; i < found.size() && settings.replays() > 0 && (i == 0 || !isOver()); i++) {
@@ -402,7 +400,6 @@ public final class Search {
         String message = Reason.of(cause);
         Path kept = directory.kept(number);
         if (Files.exists(run)) {
-            directory.masked().maskAll(run, listener::line);
             listener.line("logs     " + Files.move(run, kept));
             // The message may name the nodes' directory, which has moved.
             message =

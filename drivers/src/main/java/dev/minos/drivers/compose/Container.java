@@ -228,10 +228,7 @@ final class Container implements LoggedProcess {
     /** Entrypoints often print their settings, and a run's files are meant to be shared. */
     private void keepLog(Process attached) {
         try (PrintStream log = new PrintStream(new FileOutputStream(log().toFile(), true), true, UTF_8)) {
-            attached.inputReader(UTF_8)
-                    .lines()
-                    .map(project.layout().roles::masked)
-                    .forEach(log::println);
+            attached.inputReader(UTF_8).lines().map(project.layout()::masked).forEach(log::println);
         } catch (IOException | UncheckedIOException e) {
             // The run's directory is gone, or the attachment was ended.
         }

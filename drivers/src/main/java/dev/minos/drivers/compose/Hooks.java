@@ -36,7 +36,7 @@ record Hooks(Project project, ProjectLayout.Instance instance) {
                 if (result == null) {
                     return failure + " did not finish in time.";
                 }
-                String output = project.layout().roles.masked(result.out() + "\n" + result.err());
+                String output = project.layout().masked(result.out() + "\n" + result.err());
                 Files.writeString(
                         log,
                         (key + ": exit code " + result.code() + "\n" + output).strip() + "\n",

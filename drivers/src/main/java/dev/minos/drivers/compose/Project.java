@@ -216,7 +216,7 @@ final class Project implements AutoCloseable {
                         .findFirst()
                         .orElse(result.complaint());
                 throw new IOException(
-                        "Compose could not create " + instance.name() + ": " + layout.roles.masked(why.strip()));
+                        "Compose could not create " + instance.name() + ": " + layout.masked(why.strip()));
             }
             if (instance.service().hasAddress()) {
                 List<String> connect = new ArrayList<>(List.of(

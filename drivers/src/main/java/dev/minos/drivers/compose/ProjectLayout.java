@@ -4,6 +4,7 @@ import dev.minos.drivers.compose.Roles.Part;
 import dev.minos.fault.internal.language.Services;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.Promises.Hazard;
+import dev.minos.system.internal.spi.Secrets;
 import dev.minos.system.internal.spi.StoreTraits;
 import dev.minos.system.internal.spi.SystemFileException;
 import dev.minos.yaml.internal.Suggestion;
@@ -38,11 +39,15 @@ public final class ProjectLayout {
      * @param ports the usual number of each port by name, the client port first; may be empty
      * @param nodes {@code SERVICE} or {@code SERVICE:PORT}; empty to find them
      */
-    public record Store(String name, Map<String, Integer> ports, List<String> nodes) {
+    public record Store(String name, Map<String, Integer> ports, List<String> nodes, Secrets secrets) {
         public static final Store UNKNOWN = new Store("", Map.of(), List.of());
 
+        public Store(String name, Map<String, Integer> ports, List<String> nodes) {
+            this(name, ports, nodes, Secrets.NONE);
+        }
+
         public Store withNodes(List<String> given) {
-            return new Store(name, ports, given);
+            return new Store(name, ports, given, secrets);
         }
 
         int port() {
@@ -93,6 +98,11 @@ public final class ProjectLayout {
                 throw file.mistake(name, "has no known client port: use --compose-nodes " + name + ":PORT,...");
             }
         }
+    }
+
+    /** Returns a text without the secrets of the project and of the system file. */
+    public String masked(String text) {
+        return store.secrets().masked(roles.masked(text));
     }
 
     private List<Part> named() throws SystemFileException {

@@ -81,7 +81,7 @@ public final class Roles {
             parts.add(new Part(service, startup, product, kind, "\\Q" + String.join("\\E|\\Q", hosts) + "\\E"));
         }
         parts.forEach(part -> roles.put(part, find(part)));
-        secrets = new Secrets(parts.stream().flatMap(part -> part.startup.secrets()), List.of());
+        secrets = new Secrets(parts.stream().flatMap(part -> part.startup.secrets()));
     }
 
     public static Roles of(Engine engine, List<Path> files) throws IOException {

@@ -26,14 +26,14 @@ public record SystemText(String whole, String copy, Secrets secrets) {
     private static final String ORIGIN = "\n# Minos reads the masked secrets from ";
 
     /** @param text valid YAML, all of whose variables are set */
-    public static SystemText of(String file, String text, List<String> configFiles) {
+    public static SystemText of(String file, String text) {
         Stream<String> read =
                 VARIABLE.matcher(text).results().flatMap(one -> Stream.ofNullable(System.getenv(one.group(1))));
         String masked = masked(text);
         return new SystemText(
                 text,
                 masked.equals(text) ? text : masked + ORIGIN + Path.of(file).toAbsolutePath() + "\n",
-                new Secrets(Stream.concat(written(text).stream(), read), word -> isOrdinary(word, text), configFiles));
+                new Secrets(Stream.concat(written(text).stream(), read), word -> isOrdinary(word, text)));
     }
 
     private static List<String> found(String text) {
@@ -51,7 +51,7 @@ public record SystemText(String whole, String copy, Secrets secrets) {
         Map<Boolean, List<String>> ordinary =
                 written(text).stream().distinct().collect(Collectors.partitioningBy(word -> isOrdinary(word, text)));
         String rest = ordinary.getOrDefault(true, List.of()).stream().reduce(text, SystemText::maskedWhereFound);
-        return new Secrets(ordinary.getOrDefault(false, List.of()).stream(), List.of()).masked(rest, MASK);
+        return new Secrets(ordinary.getOrDefault(false, List.of()).stream()).masked(rest, MASK);
     }
 
     /** Whether a secret is a plain word or a small number that is also a key of the file, or the value of a harmless one. */

@@ -56,13 +56,8 @@ public final class NodeLauncher implements ProcessGroup.Starter {
             Path data,
             @Nullable Disk disk,
             Processes processes,
-            Configuration configuration,
-            Runnable beforeEachStart) {}
 
-    /** Writes the files of a node's configuration. */
-    public interface Configuration {
-        void write(Path file, String text) throws IOException;
-    }
+            Runnable beforeEachStart) {}
 
     public NodeLauncher(Launch launch, Site site, Map<String, String> values, Map<String, String> nodeOptions)
             throws SystemFileException {
@@ -205,7 +200,7 @@ public final class NodeLauncher implements ProcessGroup.Starter {
             Path path = site.home().resolve(file.name());
             String text = file.fill(current);
             Files.createDirectories(Objects.requireNonNull(path.getParent()));
-            site.configuration().write(path, text);
+            Files.writeString(path, text);
         }
         if (!provision.init().isEmpty()) {
             init(fill(provision.init(), current));

@@ -110,10 +110,7 @@ public final class SystemFile {
                 node.ports(),
                 traits.with(capabilities),
                 yaml.has("log") ? LogReader.log(yaml.map("log")) : LogRules.general(),
-                SystemText.of(
-                        file,
-                        text,
-                        List.copyOf(yaml.has("files") ? yaml.map("files").keys() : Set.of())));
+                SystemText.of(file, text));
     }
 
     /** Returns the endpoints of an external cluster, or none if Minos or Compose starts the nodes. */

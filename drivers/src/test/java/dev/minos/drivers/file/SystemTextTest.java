@@ -11,7 +11,6 @@ import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +43,7 @@ final class SystemTextTest {
                 "auth: {digest: 'me:sesame'}"
             })
     void aSecretIsFoundAndTheCopyIsStillYaml(String text) {
-        SystemText file = SystemText.of("a.yaml", text, List.of());
+        SystemText file = SystemText.of("a.yaml", text);
 
         assertEquals("got ***", file.secrets().masked("got sesame"));
         assertFalse(file.copy().contains("sesame") || file.copy().contains("bWU6"), file::copy);
@@ -62,13 +61,13 @@ final class SystemTextTest {
                 "items: {key: name, token: /header/revision}"
             })
     void aFileWithoutSecretsIsCopiedAsItIs(String text) {
-        assertEquals(text, SystemText.of("a.yaml", text, List.of()).copy());
+        assertEquals(text, SystemText.of("a.yaml", text).copy());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"[store, -p, Example4711]", "[mysqld, -pExample4711]", "[sh, -c, 'store -p Example4711']"})
     void aPasswordAfterItsShortOptionIsFound(String command) {
-        String copy = SystemText.of("a.yaml", "command: " + command, List.of()).copy();
+        String copy = SystemText.of("a.yaml", "command: " + command).copy();
 
         assertTrue(copy.startsWith("command: " + command.replace("Example4711", "MASKED")), copy);
     }
@@ -81,7 +80,7 @@ final class SystemTextTest {
                 command: [postgres, --password, %2$s]
                 requests: {write: &write {put: /write}, cas: *write}
                 """;
-        SystemText file = SystemText.of("a.yaml", text.formatted("write", "postgres"), List.of());
+        SystemText file = SystemText.of("a.yaml", text.formatted("write", "postgres"));
 
         assertTrue(file.copy().startsWith(text.formatted("MASKED", "MASKED")), file::copy);
         assertEquals(
@@ -99,8 +98,7 @@ final class SystemTextTest {
         Path original = Files.writeString(directory.resolve("a.yaml"), "password: second\n");
         Path copy = Files.writeString(
                 directory.resolve("copy.yaml"),
-                SystemText.of(original.toString(), "password: first\n", List.of())
-                        .copy());
+                SystemText.of(original.toString(), "password: first\n").copy());
         assertEquals(original, SystemText.original(copy));
 
         Files.writeString(original, "password: second\nnodes: 1\n");

@@ -7,7 +7,9 @@ import dev.minos.fault.FaultLog;
 import dev.minos.fault.Injection;
 import dev.minos.fault.Injector;
 import dev.minos.scenario.internal.execute.Console;
+import dev.minos.scenario.internal.record.MaskedText;
 import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.system.internal.spi.Secrets;
 import dev.minos.testbed.Place;
 import dev.minos.testbed.fit.FaultSupport;
 import java.io.IOException;
@@ -42,9 +44,9 @@ record FaultProbe(Place place, boolean hasCommands, Console console) {
     }
 
     /** Stops at the first fault that cannot be injected, verified or healed. */
-    void tryEach(Cluster cluster, RunDirectory directory) throws IOException {
+    void tryEach(Cluster cluster, RunDirectory directory, Secrets secrets) throws IOException {
         List<FaultLog.Entry> entries = new ArrayList<>();
-        try (FaultLog log = FaultLog.create(directory.faults(), System::nanoTime);
+        try (FaultLog log = FaultLog.create(directory.faults(), System::nanoTime, new MaskedText(secrets)::json);
                 Injector injector = new Injector(cluster, log, 1)) {
             log.onEntry(entries::add);
             List<Fault> faults = new ArrayList<>(operations());

@@ -12,7 +12,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.describe.file.Suite;
 import dev.minos.scenario.internal.execute.RunView;
 import dev.minos.scenario.internal.execute.client.Meter;
-import dev.minos.scenario.internal.record.MaskedFiles;
+import dev.minos.scenario.internal.record.MaskedText;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.internal.spi.Secrets;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ final class LiveRuns implements LiveServer.Source {
     private final Suite suite;
     private final long seed;
     private final Path directory;
-    private final MaskedFiles masked;
+    private final MaskedText masked;
     private final List<RunResult> results = new CopyOnWriteArrayList<>();
     private volatile @Nullable RunView view;
     /** The results of the scenario that has ended last; empty while one goes on. */
@@ -59,7 +59,7 @@ final class LiveRuns implements LiveServer.Source {
         this.suite = suite;
         this.seed = seed;
         this.directory = directory;
-        this.masked = new MaskedFiles(secrets);
+        this.masked = new MaskedText(secrets);
     }
 
     /** Sets what the stop button does from now on. */

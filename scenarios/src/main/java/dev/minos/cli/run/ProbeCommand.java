@@ -26,7 +26,6 @@ import dev.minos.system.internal.host.NodeOutput;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.system.internal.spi.Secrets;
 import dev.minos.testbed.Links;
-import dev.minos.testbed.Masking;
 import dev.minos.testbed.Place;
 import dev.minos.testbed.Places;
 import dev.minos.testbed.builtin.Catalogue;
@@ -121,11 +120,10 @@ public final class ProbeCommand implements Callable<Integer> {
             throws IOException, InterruptedException {
         RunDirectory directory = new RunDirectory(Files.createTempDirectory(Files.createDirectories(out), "probe-"));
         Transcript transcript = new Transcript(narration.console());
-        try (Closeable masking = Masking.of(place.store().secrets(), directory.path(), narration.console()::say);
-                Closeable saving = () ->
-                        transcript.save(out.resolve("probe.txt"), place.store().secrets(), narration)) {
+        try (Closeable saving =
+                () -> transcript.save(out.resolve("probe.txt"), place.store().secrets(), narration)) {
             probe(place, healthy, faults, directory, transcript);
-            Trees.remove(directory.path());
+            RunDirectory.delete(directory.path());
         } catch (IOException e) {
             if (Files.isDirectory(directory.nodes())) {
                 narration.labelled("logs", directory.nodes());
@@ -148,7 +146,7 @@ public final class ProbeCommand implements Callable<Integer> {
             if (!faults.isEmpty()) {
                 faults.list();
                 if (triesFaults) {
-                    faults.tryEach(system.cluster(), directory);
+                    faults.tryEach(system.cluster(), directory, place.store().secrets());
                     requireNoCrash(system, directory);
                 }
             }

@@ -5,8 +5,6 @@ import dev.minos.fault.Need;
 import dev.minos.fault.internal.namespace.NamespaceTestbed;
 import dev.minos.system.internal.host.Means;
 import dev.minos.testbed.Place;
-import dev.minos.testbed.SecretGuard;
-import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,7 +50,6 @@ public final class Relaunch {
         // Inside, root cannot write to another user's directory, such as a workspace that is mounted into a container.
         File out = spec.findOption("--out").<Path>getValue().toFile();
         boolean isNew = out.mkdirs();
-        Closeable guard = SecretGuard.start(place.store().secrets(), out.toPath());
         int code = NamespaceTestbed.relaunch(Main.class, words);
         if (isNew) {
             // This fails if the command has kept anything there.
@@ -61,7 +58,6 @@ public final class Relaunch {
         if (code > KILLED) {
             throw new IOException("The testbed was killed by signal " + (code - KILLED) + " inside its namespaces.");
         }
-        guard.close();
         return code;
     }
 }

@@ -19,14 +19,12 @@ import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.execute.SuiteRun;
 import dev.minos.scenario.internal.execute.reuse.Systems;
 import dev.minos.scenario.internal.explain.ResultsJson;
-import dev.minos.scenario.internal.record.MaskedFiles;
+import dev.minos.scenario.internal.record.MaskedText;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.search.strategy.Nightly;
 import dev.minos.testbed.Clusters;
 import dev.minos.testbed.Links;
-import dev.minos.testbed.Masking;
 import dev.minos.testbed.Place;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,10 +143,7 @@ final class Running {
             if (server != null) {
                 narration.labelled("live", server.address());
             }
-            List<RunResult> results;
-            try (Closeable masking = Masking.of(place.store().secrets(), directory.path(), narration.console()::say)) {
-                results = run.run();
-            }
+            List<RunResult> results = run.run();
             live.over();
             Conclusion outcome =
                     Conclusion.worst(results.stream().map(RunResult::conclusion).toList());
@@ -213,7 +208,7 @@ final class Running {
         // The document comes last, for a program that reads both streams as one.
         if (style.json()) {
             String document = ResultsJson.of(suite, seed, directory.path(), page, results);
-            spec.commandLine().getOut().print(new MaskedFiles(place.store().secrets()).json(document));
+            spec.commandLine().getOut().print(new MaskedText(place.store().secrets()).json(document));
             spec.commandLine().getOut().flush();
         }
         return page;

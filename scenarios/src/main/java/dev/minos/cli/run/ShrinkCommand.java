@@ -22,9 +22,7 @@ import dev.minos.scenario.internal.shrink.Reproduction;
 import dev.minos.search.finding.BugReport;
 import dev.minos.testbed.Clusters;
 import dev.minos.testbed.Links;
-import dev.minos.testbed.Masking;
 import dev.minos.testbed.Place;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,10 +131,7 @@ public final class ShrinkCommand extends Subcommand {
         Reproducer.Workplace workplace = new Reproducer.Workplace(setup(recorded, place), directory.path(), progress);
         Reproducer reproducer = Reproducer.of(failure.run().files().path(), kind, true, workplace);
         try (Interruption interruption = Interruption.of(reproducer::interrupt)) {
-            Reproduction result;
-            try (Closeable masking = Masking.of(place.store().secrets(), directory.path(), console::say)) {
-                result = reproducer.shrink(budget);
-            }
+            Reproduction result = reproducer.shrink(budget);
             console.close();
             if (!result.isReproduced()) {
                 narration.result(

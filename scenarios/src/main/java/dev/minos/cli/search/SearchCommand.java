@@ -25,7 +25,6 @@ import dev.minos.search.generate.FaultTemplate;
 import dev.minos.search.generate.WorkloadSource;
 import dev.minos.testbed.Clusters;
 import dev.minos.testbed.Links;
-import dev.minos.testbed.Masking;
 import dev.minos.testbed.Place;
 import dev.minos.testbed.Places;
 import dev.minos.testbed.SearchedPlace;
@@ -33,7 +32,6 @@ import dev.minos.testbed.Testbed;
 import dev.minos.testbed.UpgradeOptions;
 import dev.minos.testbed.builtin.Catalogue;
 import dev.minos.yaml.internal.Suggestion;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -245,7 +243,6 @@ public final class SearchCommand implements Callable<Integer> {
         settings.known().warnings().forEach(warning -> terminal.line("warning: " + warning));
         Search search = new Search(settings, searched, scope, directory, terminal);
         try (Interruption interruption = Interruption.of(search::interrupt);
-                Closeable masking = Masking.of(place.store().secrets(), directory.work(), terminal::line);
                 directory) {
             try {
                 // Otherwise a search that is killed would leave the outcome of the one before it.

@@ -31,10 +31,7 @@ final class LiveRunsTest {
             """);
 
     private final LiveRuns live = new LiveRuns(
-            new Suite("some", "", List.of(SCENARIO)),
-            1,
-            Path.of("runs"),
-            new Secrets(Stream.of("sword\"fish"), List.of()));
+            new Suite("some", "", List.of(SCENARIO)), 1, Path.of("runs"), new Secrets(Stream.of("sword\"fish")));
 
     private JsonNode state() throws IOException {
         return new ObjectMapper().readTree(live.state());

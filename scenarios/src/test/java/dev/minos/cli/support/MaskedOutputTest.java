@@ -2,11 +2,10 @@ package dev.minos.cli.support;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.minos.scenario.internal.record.MaskedFiles;
+import dev.minos.scenario.internal.record.MaskedText;
 import dev.minos.system.internal.spi.Secrets;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -20,12 +19,12 @@ final class MaskedOutputTest {
         CommandLine command = new CommandLine(CommandSpec.create())
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err));
-        Secrets secrets = new Secrets(Stream.of("1000"), List.of());
+        Secrets secrets = new Secrets(Stream.of("1000"));
         MaskedOutput.installForErrors(command, secrets);
 
         command.getErr().printf("log %s", "bad login 1000");
         command.getOut()
-                .print(new MaskedFiles(secrets)
+                .print(new MaskedText(secrets)
                         .json("{\"seed\":1000,\"report\":\"1000/a.html\",\"sentence\":\"bad login 1000\"}"));
 
         assertEquals("log bad login ***", err.toString());

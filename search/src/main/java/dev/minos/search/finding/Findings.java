@@ -361,7 +361,7 @@ public final class Findings {
             }
             return finding;
         } finally {
-            Trees.remove(replaysOf(run));
+            RunDirectory.delete(replaysOf(run));
         }
     }
 
@@ -370,7 +370,6 @@ public final class Findings {
         String name = finding.reproduction().scenario().replaceFirst("\\.yaml$", "-replay");
         Path kept = directory.path().resolve(name);
         new RunDirectory(replay.directory()).forgetData();
-        directory.masked().maskAll(replay.directory(), told);
         Trees.remove(kept);
         Files.move(replay.directory(), kept);
         ReportPage.write(kept);

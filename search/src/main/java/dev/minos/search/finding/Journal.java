@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.EnumFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.internal.record.MaskedFiles;
+import dev.minos.scenario.internal.record.MaskedText;
 import dev.minos.search.sweep.Phase;
 import dev.minos.search.sweep.SweepFault;
 import dev.minos.search.sweep.SweepRecord;
@@ -88,7 +88,7 @@ public record Journal(Path file) {
         return file.getFileName().toString();
     }
 
-    public void append(Entry entry, MaskedFiles masked) throws IOException {
+    public void append(Entry entry, MaskedText masked) throws IOException {
         Files.writeString(
                 file,
                 masked.json(JSON.writeValueAsString(entry)) + "\n",

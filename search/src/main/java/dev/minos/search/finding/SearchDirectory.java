@@ -1,10 +1,10 @@
 package dev.minos.search.finding;
 
-import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.describe.Reason;
 import dev.minos.scenario.internal.record.DirectoryLock;
-import dev.minos.scenario.internal.record.MaskedFiles;
+import dev.minos.scenario.internal.record.MaskedText;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -34,13 +34,13 @@ public final class SearchDirectory implements AutoCloseable {
     private final String tag;
     private final SearchRecord earlier;
     private final SearchRecord own = new SearchRecord();
-    private final MaskedFiles masked;
+    private final MaskedText masked;
     private final Journal journal;
     private final DirectoryLock lock;
 
     /** Opens {@code out/search-SYSTEM}, to which {@code out/latest} points from now on. */
     public SearchDirectory(Path out, Entry.Start start, Secrets secrets) throws IOException {
-        masked = new MaskedFiles(secrets);
+        masked = new MaskedText(secrets);
         path = out.resolve(PREFIX + start.system().replaceAll("[^\\w.-]", "_"));
         // The result of createDirectories is not used: it may be absolute, and a replay command must also work where
         // the directory is copied to.
@@ -85,7 +85,7 @@ public final class SearchDirectory implements AutoCloseable {
         try (DirectoryStream<Path> children = Files.newDirectoryStream(path, WORK + "*")) {
             for (Path child : children) {
                 if (DirectoryLock.isAbandoned(child)) {
-                    Trees.remove(child);
+                    RunDirectory.delete(child);
                 } else if (DirectoryLock.isHeld(child)) {
                     running.add(child.getFileName().toString().substring(WORK.length()));
                 }
@@ -109,7 +109,7 @@ public final class SearchDirectory implements AutoCloseable {
         return path.resolve(WORK + tag);
     }
 
-    public MaskedFiles masked() {
+    public MaskedText masked() {
         return masked;
     }
 
@@ -160,7 +160,7 @@ public final class SearchDirectory implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (lock) {
-            Trees.remove(work());
+            RunDirectory.delete(work());
         }
     }
 }

@@ -3,7 +3,7 @@ package dev.minos.search.finding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.scenario.internal.record.MaskedFiles;
+import dev.minos.scenario.internal.record.MaskedText;
 import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +66,7 @@ final class StrategyTotalsTest {
     @Test
     void theJournalOfAnEarlierReleaseOpensAndCountsForNoStrategy(@TempDir Path directory) throws IOException {
         Journal journal = Journal.create(directory, "a");
-        journal.append(episode("lag", "expected", 1_000), new MaskedFiles(Secrets.NONE));
+        journal.append(episode("lag", "expected", 1_000), new MaskedText(Secrets.NONE));
         String line = Files.readString(journal.file());
         Files.writeString(journal.file(), line.replace(",\"strategy\":\"lag\"", "") + line);
 

@@ -11,7 +11,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
-import dev.minos.scenario.internal.record.MaskedFiles;
+import dev.minos.scenario.internal.record.MaskedText;
 import dev.minos.scenario.internal.record.Recovery;
 import dev.minos.search.finding.Entry;
 import dev.minos.search.finding.Journal;
@@ -219,7 +219,7 @@ final class MeasurementsTest {
                 Entry.of(new Entry.Episode(
                         1, "", 3, none, none, "", "", 0, 0, 700, none, none, "", 0, true, true, none, none, none, null,
                         profile, null, "", none)),
-                new MaskedFiles(Secrets.NONE));
+                new MaskedText(Secrets.NONE));
         String line = Files.readString(journal.file());
         Files.writeString(journal.file(), line + line.replaceFirst(",\"profile\":\\{.*?}", ""));
 

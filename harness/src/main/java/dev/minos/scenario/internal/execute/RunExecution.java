@@ -21,6 +21,7 @@ import dev.minos.scenario.internal.judge.service.Liveness;
 import dev.minos.scenario.internal.judge.service.MachineLoad;
 import dev.minos.scenario.internal.judge.service.Observed;
 import dev.minos.scenario.internal.judge.service.RunningTally;
+import dev.minos.scenario.internal.record.MaskedText;
 import dev.minos.scenario.internal.record.Reached;
 import dev.minos.scenario.internal.record.Saturation;
 import dev.minos.scenario.internal.record.baseline.Baseline;
@@ -28,6 +29,7 @@ import dev.minos.scenario.internal.record.baseline.LoadFit;
 import dev.minos.scenario.internal.record.timeline.FaultOutcomes;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.MessageSource;
+import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,7 +106,8 @@ public final class RunExecution {
     /** Executes the run, and returns the observations of each workload, in order. */
     public List<Observed> observe(MachineLoad machine) throws IOException, InterruptedException {
         try (processes;
-                FaultLog faults = FaultLog.create(run.directory().faults(), run.clock());
+                FaultLog faults = FaultLog.create(
+                        run.directory().faults(), run.clock(), new MaskedText(Secrets.of(system))::json);
                 MessageSource.Recording messages =
                         MessageSource.recordingOf(system, run.directory().path(), run.clock());
                 workloads;

@@ -34,7 +34,7 @@ import dev.minos.scenario.internal.judge.stored.RunJson;
 import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import dev.minos.scenario.internal.judge.verdict.Verdicts;
 import dev.minos.scenario.internal.record.AtomicFiles;
-import dev.minos.scenario.internal.record.MaskedFiles;
+import dev.minos.scenario.internal.record.MaskedText;
 import dev.minos.scenario.internal.record.Notes;
 import dev.minos.scenario.internal.record.RunConditions;
 import dev.minos.scenario.internal.record.RunDirectory;
@@ -67,7 +67,7 @@ public final class ScenarioRun {
     private final Progress progress;
     private @Nullable IOException unwritten;
     private DiskLimits disks = new DiskLimits(Map.of());
-    private MaskedFiles masked = new MaskedFiles(Secrets.NONE);
+    private MaskedText masked = new MaskedText(Secrets.NONE);
     private Engine engine = Engine.AUTO;
 
     /** The settings of a run besides its scenario. */
@@ -176,7 +176,7 @@ public final class ScenarioRun {
         Optional<ClusterLease> lease;
         try (SystemUnderTest system = setup.systems().make(facts.scenario(), facts.directory())) {
             lease = ClusterLease.of(system);
-            masked = new MaskedFiles(Secrets.of(system));
+            masked = new MaskedText(Secrets.of(system));
             List<RunPart> parts = new ArrayList<>();
             for (int i = 0; i < runs.size(); i++) {
                 ScenarioRun run = runs.get(i);
@@ -232,7 +232,8 @@ public final class ScenarioRun {
             SystemUnderTest system, RunExecution execution, Observed observed, int part) {
         facts = facts.with(execution.fitted(part));
         written(() -> AtomicFiles.write(
-                facts.directory().baseline(), execution.baseline(part).json()));
+                facts.directory().baseline(),
+                masked.json(execution.baseline(part).json())));
         List<String> earlier = ClusterLease.of(system).map(ClusterLease::earlier).orElse(List.of()).stream()
                 .map(Scenario::name)
                 .toList();

@@ -8,6 +8,7 @@ import dev.minos.scenario.internal.judge.stored.RunJson;
 import dev.minos.scenario.internal.record.SampleFile;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -143,7 +144,7 @@ final class StatusSampler implements AutoCloseable {
         } catch (IOException e) {
             latest.remove(node);
             changedNanos = System.nanoTime();
-            return json.put("error", e.getMessage());
+            return json.put("error", Secrets.of(system).masked(String.valueOf(e.getMessage())));
         }
     }
 

@@ -18,6 +18,7 @@ import dev.minos.scenario.internal.judge.stored.RunJson;
 import dev.minos.scenario.internal.judge.verdict.RunVerdict;
 import dev.minos.scenario.internal.record.AtomicFiles;
 import dev.minos.scenario.internal.record.DirectoryLock;
+import dev.minos.scenario.internal.record.MaskedText;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.record.RunRecord;
 import dev.minos.system.internal.spi.SystemFileException;
@@ -187,7 +188,8 @@ public final class SuiteRun {
     /** Writes a file, and defers any failure to the end of the suite, so that a full disk does not lose the results. */
     private void write(Path file, String text) {
         try {
-            AtomicFiles.write(file, text);
+            MaskedText masked = new MaskedText(setup.systems().secrets());
+            AtomicFiles.write(file, file.equals(directory.junit()) ? masked.xml(text) : masked.json(text));
             unwritten.remove(file);
         } catch (IOException e) {
             unwritten.put(file, e);

@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.record;
 
 import dev.minos.fault.internal.support.Trees;
+import dev.minos.system.internal.host.PrivateDirectory;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -128,6 +129,7 @@ public record RunDirectory(Path path) {
         if (!Files.isDirectory(nodes())) {
             return;
         }
+        PrivateDirectory.discard(path);
         try (Stream<Path> homes = Files.list(nodes())) {
             for (Path home : homes.toList()) {
                 // Faults that damage files keep copies beside them.
@@ -136,6 +138,12 @@ public record RunDirectory(Path path) {
                 }
             }
         }
+    }
+
+    /** Deletes a directory with any number of runs, and what their nodes have left in private directories. */
+    public static void delete(Path runs) throws IOException {
+        PrivateDirectory.discard(runs);
+        Trees.remove(runs);
     }
 
     private static void point(Path link, Path target) throws IOException {

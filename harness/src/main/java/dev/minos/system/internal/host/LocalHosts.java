@@ -9,26 +9,23 @@ import dev.minos.fault.internal.disk.VolatileDisk;
 import dev.minos.fault.internal.namespace.NamespaceNetwork;
 import dev.minos.fault.internal.process.LocalClock;
 import dev.minos.fault.internal.process.SharedMemory;
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.UUID;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** This machine; with a network of packets each node has a loopback of its own. */
 public final class LocalHosts implements NodeHosts {
-    /** The start of the name of a temporary directory that holds one file of a configuration. */
-    private static final String HIDDEN = "minos-config-";
+    private static final Duration LOG_PERIOD = Duration.ofMillis(100);
 
     /** The entry of a node's directory in which its simulated disk keeps the durable data. */
     public static final String DISK = "disk";
@@ -36,22 +33,28 @@ public final class LocalHosts implements NodeHosts {
     /** The file in a node's directory that sets its clock. */
     public static final String CLOCK = "clock";
 
+    private final List<String> nodes;
     private final Path directory;
+    private final PrivateDirectory files;
     private final @Nullable NamespaceNetwork network;
     private final ProcessGuard guard;
-
-    /** The masked text of each file that is a link while the nodes run. */
-    private final Map<Path, String> maskedFiles = new HashMap<>();
-
     private final @Nullable SharedMemory memory;
 
+    private volatile boolean isClosed;
+
     /** @param directory gets a directory a node */
-    public LocalHosts(Path directory, @Nullable NamespaceNetwork network) throws IOException {
+    public LocalHosts(List<String> nodes, Path directory, PrivateDirectory files, @Nullable NamespaceNetwork network)
+            throws IOException {
         // A node runs in its own directory, where a relative path would mean another place.
         this.directory = Files.createDirectories(directory.toAbsolutePath());
+        this.nodes = List.copyOf(nodes);
+        this.files = files;
         this.network = network;
         this.guard = ProcessGuard.start();
         this.memory = SharedMemory.open(guard);
+        if (!files.standIn(directory).equals(this.directory)) {
+            Threads.start("minos-logs", this::followLogs);
+        }
     }
 
     @Override
@@ -66,7 +69,7 @@ public final class LocalHosts implements NodeHosts {
 
     @Override
     public Path home(String node) {
-        return directory.resolve(node);
+        return files.standIn(directory.resolve(node));
     }
 
     @Override
@@ -122,55 +125,33 @@ public final class LocalHosts implements NodeHosts {
         };
     }
 
-    /**
-     * Writes a file of a node's configuration. A file with a secret becomes a link to a temporary one, which the guard
-     * deletes however the testbed exits. The name of that file cannot be listed or guessed, so it may be readable by a
-     * node that runs as another user. A simulated disk has no such links.
-     */
     @Override
-    public synchronized void writeConfiguration(Path file, String text, Secrets secrets) throws IOException {
-        String masked = secrets.masked(text);
-        if (masked.equals(text)
-                || directory.relativize(file).getName(1).toString().equals("data")) {
-            Files.writeString(file, text);
-            return;
+    public synchronized void fetchLogs(Path copies, Secrets secrets) throws IOException {
+        for (String node : nodes) {
+            if (!isClosed && !home(node).equals(copies.resolve(node))) {
+                LogCopy.update(new NodeOutput(home(node)), new NodeOutput(copies.resolve(node)), secrets);
+            }
         }
-        Path hidden = Files.createTempDirectory(HIDDEN);
-        guard.removeAtEnd(hidden);
-        Files.setPosixFilePermissions(hidden, PosixFilePermissions.fromString("rwx--x--x"));
-        Path target = Files.writeString(hidden.resolve(UUID.randomUUID() + "-" + file.getFileName()), text);
-        Files.deleteIfExists(file);
-        Files.createSymbolicLink(file, target);
-        maskedFiles.put(file, masked);
     }
 
-    /**
-     * Deletes the temporary files to which the configurations of dead nodes link. Inside namespaces, the guard is killed
-     * with the testbed, and cannot do that.
-     */
-    public static void deleteConfigurations(Path runs, Consumer<String> told) {
-        try (Stream<Path> links = Files.find(runs, Integer.MAX_VALUE, (path, kind) -> kind.isSymbolicLink())) {
-            for (Path link : links.toList()) {
-                Path target = Files.readSymbolicLink(link);
-                Path hidden = target.resolveSibling("");
-                if (String.valueOf(hidden.getFileName()).startsWith(HIDDEN)) {
-                    Files.deleteIfExists(target);
-                    Files.deleteIfExists(hidden);
-                }
+    /** Keeps the run's copies of the logs current, so that a killed run has them. */
+    private void followLogs() {
+        while (!isClosed) {
+            LockSupport.parkNanos(LOG_PERIOD.toNanos());
+            try {
+                fetchLogs(directory, files.secrets());
+            } catch (IOException e) {
+                // The run fetches the logs again before it is judged, and reports the error then.
             }
-        } catch (IOException | UncheckedIOException e) {
-            told.accept("warning: links in " + runs + " may still lead to secrets: " + e.getMessage());
         }
     }
 
     @Override
     public synchronized void close() throws IOException {
         guard.close();
-        for (Map.Entry<Path, String> file : maskedFiles.entrySet()) {
-            if (Files.isSymbolicLink(file.getKey())) {
-                Files.delete(file.getKey());
-                Files.writeString(file.getKey(), file.getValue());
-            }
+        if (!isClosed) {
+            isClosed = true;
+            files.close();
         }
     }
 }

@@ -7,7 +7,6 @@ import dev.minos.fault.internal.process.SharedMemory;
 import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -57,11 +56,6 @@ public interface NodeHosts extends AutoCloseable {
 
     /** Brings the nodes' logs into a directory of this machine, where they are not there already. */
     default void fetchLogs(Path directory, Secrets secrets) throws IOException {}
-
-    /** Writes a file of a node's configuration, which may hold secrets. */
-    default void writeConfiguration(Path file, String text, Secrets secrets) throws IOException {
-        Files.writeString(file, text);
-    }
 
     /** Returns why nothing more is known of what happens on the hosts, or null as long as something is. */
     default @Nullable String loss() {

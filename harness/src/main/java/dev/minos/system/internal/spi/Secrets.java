@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * immutable.
  */
 public final class Secrets {
-    public static final Secrets NONE = new Secrets(Stream.of(), List.of());
+    public static final Secrets NONE = new Secrets(Stream.of());
 
     /**
      * The pattern of the settings whose values are secrets: any with such a word in its name, unless the name says that
@@ -39,54 +39,33 @@ public final class Secrets {
     private final List<SecretPattern> secrets;
     private final Pattern starts;
     private final Pattern pattern;
-    private final Contents contents;
-
-    /** The secrets as data, for another process. */
-    public record Contents(List<Word> words, List<String> configFiles) {}
-
-    public record Word(String text, boolean isOrdinary) {}
 
     /** A system that has secrets. */
     public interface Source {
         Secrets secrets();
     }
 
-    public Secrets(Stream<String> values, List<String> configFiles) {
-        this(values, word -> false, configFiles);
+    public Secrets(Stream<String> values) {
+        this(values, word -> false);
     }
 
     /**
      * @param values each line is a secret, unless it is too short or too common to be told from other text
      * @param isOrdinary whether a secret is also an ordinary word of the run, which a mask would give away
-     * @param configFiles those that Minos writes into a node's directory
      */
-    public Secrets(Stream<String> values, Predicate<String> isOrdinary, List<String> configFiles) {
-        this(new Contents(
-                values.flatMap(String::lines)
-                        .map(String::strip)
-                        .filter(word -> word.codePoints().count() >= SecretPattern.SHORTEST)
-                        .filter(word -> !word.matches("(?i)true|false|null|none|debug|info|warn|error|fatal|panic"))
-                        .flatMap(word -> Stream.concat(Stream.of(word), SecretPattern.inBase64(word)))
-                        .distinct()
-                        .map(word -> new Word(word, isOrdinary.test(word)))
-                        .toList(),
-                List.copyOf(configFiles)));
-    }
-
-    public Secrets(Contents contents) {
-        this.contents = contents;
-        // A password comes before any shorter one with which it begins.
-        this.secrets = contents.words().stream()
-                .sorted(Comparator.comparingInt((Word word) -> word.text().length())
-                        .reversed())
-                .map(word -> new SecretPattern(word.text(), word.isOrdinary()))
+    public Secrets(Stream<String> values, Predicate<String> isOrdinary) {
+        this.secrets = values.flatMap(String::lines)
+                .map(String::strip)
+                .filter(word -> word.codePoints().count() >= SecretPattern.SHORTEST)
+                .filter(word -> !word.matches("(?i)true|false|null|none|debug|info|warn|error|fatal|panic"))
+                .flatMap(word -> Stream.concat(Stream.of(word), SecretPattern.inBase64(word)))
+                .distinct()
+                // A password comes before any shorter one with which it begins.
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .map(word -> new SecretPattern(word, isOrdinary.test(word)))
                 .toList();
         this.starts = Pattern.compile(any(SecretPattern::start));
         this.pattern = Pattern.compile(any(SecretPattern::whole) + "|" + any(SecretPattern::shortened));
-    }
-
-    public Contents contents() {
-        return contents;
     }
 
     private String any(Function<SecretPattern, String> form) {
@@ -99,10 +78,6 @@ public final class Secrets {
 
     public boolean isEmpty() {
         return secrets.isEmpty();
-    }
-
-    public List<String> configFiles() {
-        return contents.configFiles();
     }
 
     /**

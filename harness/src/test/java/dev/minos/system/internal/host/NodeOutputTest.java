@@ -6,7 +6,6 @@ import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +40,7 @@ final class NodeOutputTest {
 
     @Test
     void aCopyNeverHasASecretEvenIfItsLineArrivesInParts() throws IOException {
-        secrets = new Secrets(Stream.of("password-4711"), List.of());
+        secrets = new Secrets(Stream.of("password-4711"));
 
         assertEquals("one\nuses pass", copyOf("one\nuses pass"));
         assertEquals("one\nuses *************\ntwo", copyOf("one\nuses password-4711\ntwo"));

@@ -10,6 +10,7 @@ import dev.minos.scenario.internal.describe.state.RangeState;
 import dev.minos.system.EventStream;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
+import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -128,7 +129,9 @@ final class Watcher implements WorkloadClients.Client {
                             } catch (IOException e) {
                                 String why = e.getMessage() == null ? e.toString() : e.getMessage();
                                 leave();
-                                return told.isEmpty() ? Reply.fail(why, asked) : Reply.ok(null, -1, asked);
+                                return told.isEmpty()
+                                        ? Reply.fail(Secrets.of(run.system()).masked(why), asked)
+                                        : Reply.ok(null, -1, asked);
                             } catch (InterruptedException e) {
                                 Thread.currentThread().interrupt();
                                 return Reply.fail("interrupted", asked);

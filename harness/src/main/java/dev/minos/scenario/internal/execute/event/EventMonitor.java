@@ -27,6 +27,7 @@ import dev.minos.system.NodeStatus;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.ActivitySource;
 import dev.minos.system.internal.spi.ForwardingSystem;
+import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -182,6 +183,8 @@ public final class EventMonitor implements Events, AutoCloseable {
 
     private void follow(String node, NodeProcess process, long firstPid, LogTail tail) {
         int factor = process.log().getFileSystem().equals(FileSystems.getDefault()) ? 1 : REMOTE_FACTOR;
+        // The log on another host has not been masked.
+        Secrets secrets = Secrets.of(system);
         long known = firstPid;
         long dated = -1;
         for (boolean isLast = false; !isLast; ) {
@@ -192,7 +195,7 @@ public final class EventMonitor implements Events, AutoCloseable {
                 elections.restarted(node);
                 recoveries.restarted(node);
             }
-            boolean hasMore = tail.read(line -> logged(node, line));
+            boolean hasMore = tail.read(line -> logged(node, secrets.masked(line)));
             if (tail.seen() != dated || isLast) {
                 dated = tail.seen();
                 date(node, dated);

@@ -5,6 +5,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.record.baseline.Baseline;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
@@ -27,6 +28,11 @@ public abstract class ForwardingSystems implements Systems {
     @Override
     public @Nullable String obstacle(Set<Need> needs) {
         return systems.obstacle(needs);
+    }
+
+    @Override
+    public Secrets secrets() {
+        return systems.secrets();
     }
 
     @Override

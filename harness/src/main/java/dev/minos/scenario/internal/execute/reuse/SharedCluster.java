@@ -6,7 +6,6 @@ import dev.minos.fault.Cluster;
 import dev.minos.fault.Disk;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.internal.life.Supervisor;
-import dev.minos.fault.internal.support.Trees;
 import dev.minos.fault.internal.support.Waiting;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
@@ -121,7 +120,7 @@ public final class SharedCluster extends ForwardingSystems implements AutoClosea
 
     private Running create(Scenario scenario, RunDirectory directory) throws IOException {
         if (ownHome != null) {
-            Trees.remove(ownHome.path());
+            RunDirectory.delete(ownHome.path());
             Files.createDirectories(ownHome.path());
         }
         RunDirectory home = ownHome == null ? directory : ownHome;
@@ -273,11 +272,12 @@ public final class SharedCluster extends ForwardingSystems implements AutoClosea
             log.getValue().finish();
             log.getValue().cutBack();
             Path data = file(home, log.getKey(), DATA);
-            if (lastPassed) {
-                Trees.remove(data);
-            } else if (!directory.equals(home) && Files.exists(data)) {
+            if (!lastPassed && !directory.equals(home) && Files.exists(data)) {
                 Files.move(data, file(directory, log.getKey(), DATA));
             }
+        }
+        if (lastPassed) {
+            home.forgetData();
         }
     }
 
@@ -298,7 +298,7 @@ public final class SharedCluster extends ForwardingSystems implements AutoClosea
         }
         // The message about a failed start points to the logs in here.
         if (lastPassed || scenarios.size() > 1 || use.lease.hasStarted()) {
-            Trees.remove(home.path());
+            RunDirectory.delete(home.path());
         }
     }
 

@@ -6,6 +6,7 @@ import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.record.baseline.Baseline;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.host.Means;
+import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
@@ -21,6 +22,11 @@ public interface Systems {
      */
     default @Nullable String obstacle(Set<Need> needs) {
         return Means.obstacle(needs);
+    }
+
+    /** Returns the secrets of the clusters, which no file of a run may have. */
+    default Secrets secrets() {
+        return Secrets.NONE;
     }
 
     /** Returns whether a fault can target the leader; if not, shrinking tries no such fault. */
