@@ -31,8 +31,8 @@ import dev.minos.bugs.planted.UnknownCalledFailed;
 import dev.minos.bugs.planted.WatchLosesEvents;
 import dev.minos.bugs.planted.WatchRepeatsEvents;
 import dev.minos.cli.Main;
+import dev.minos.fault.internal.support.Tools;
 import dev.minos.testbed.minos.Build;
-import java.nio.file.Path;
 import java.util.List;
 
 /** The catalogue. A new bug is a class beside the others and a line here. */
@@ -87,7 +87,7 @@ public final class Bugs {
     /** Starts {@code minos} with these bugs on its class path. */
     public static List<String> minosCommand() {
         return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                Tools.java(),
                 "-XX:+IgnoreUnrecognizedVMOptions",
                 "-XX:+UseSerialGC",
                 // As the launcher does: the optimizing compiler would take a core from the nodes.

@@ -7,6 +7,7 @@ import dev.minos.cli.support.Subcommand;
 import dev.minos.cli.support.UsageException;
 import dev.minos.fault.Need;
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.fault.internal.support.Tools;
 import dev.minos.system.internal.host.Means;
 import dev.minos.testbed.Places;
 import dev.minos.testbed.local.LocalCluster;
@@ -214,7 +215,7 @@ public final class UpCommand extends Subcommand {
      */
     private List<String> thisCommand() {
         List<String> words = new ArrayList<>();
-        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.add(Tools.java());
         words.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         words.addAll(List.of("-cp", System.getProperty("java.class.path")));
         words.add(spec.root().userObject().getClass().getName());

@@ -1,5 +1,6 @@
 package dev.minos.testbed.minos;
 
+import dev.minos.fault.internal.support.Tools;
 import dev.minos.kv.NodeJvm;
 import dev.minos.kv.NodeMain;
 import java.net.InetSocketAddress;
@@ -26,7 +27,7 @@ public record NodeCommandLine(
     /** What starts a node of a build on this machine. */
     public static List<String> jvm(Build build) {
         List<String> words = new ArrayList<>();
-        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.add(Tools.java());
         words.addAll(NodeJvm.flags(build.archive()));
         words.addAll(build.flags());
         words.addAll(List.of("-cp", build.classPath(), NodeMain.class.getName()));

@@ -157,7 +157,7 @@ public final class NamespaceTestbed {
         List<String> command = new ArrayList<>(List.of("unshare"));
         command.addAll(way);
         command.addAll(way.contains("--pid") ? REAPER : List.of());
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(Tools.java());
         for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
             if (!option.startsWith("-agentlib:") && !option.startsWith("-javaagent:")) {
                 command.add(option);

@@ -15,6 +15,11 @@ public final class Tools {
 
     private Tools() {}
 
+    /** Returns the path of the program of the running JVM. */
+    public static String java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    }
+
     /** Where a program is; the system's own directories are searched after {@code PATH}. */
     public static Optional<Path> find(String program) {
         String path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + SYSTEM_DIRECTORIES;

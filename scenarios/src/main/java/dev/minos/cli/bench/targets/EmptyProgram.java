@@ -1,5 +1,6 @@
 package dev.minos.cli.bench.targets;
 
+import dev.minos.fault.internal.support.Tools;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -24,6 +25,6 @@ final class EmptyProgram {
         try (InputStream bytes = Objects.requireNonNull(EmptyProgram.class.getResourceAsStream("/" + resource))) {
             Files.copy(bytes, file);
         }
-        return new Launcher(List.of(Launcher.JAVA, "-cp", directory.toString(), name));
+        return new Launcher(List.of(Tools.java(), "-cp", directory.toString(), name));
     }
 }

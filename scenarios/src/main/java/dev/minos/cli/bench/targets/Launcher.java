@@ -3,6 +3,7 @@ package dev.minos.cli.bench.targets;
 import dev.minos.cli.support.UsageException;
 import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.internal.support.Threads;
+import dev.minos.fault.internal.support.Tools;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -15,8 +16,6 @@ import java.util.stream.Stream;
 
 /** Starts some build's {@code minos} command, or a peer, as a process of its own, so that each run starts cold, as a user's does. */
 public record Launcher(List<String> command) {
-    static final String JAVA =
-            Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
     private static final Duration CLEAN_UP = Duration.ofSeconds(15);
@@ -35,7 +34,7 @@ public record Launcher(List<String> command) {
     /** This build, with the JVM options of this process. */
     public static Launcher own(String mainClass) {
         List<String> command = new ArrayList<>();
-        command.add(JAVA);
+        command.add(Tools.java());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
         return new Launcher(command);
