@@ -4,13 +4,12 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.scenario.ModeResult.StaleReads;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.describe.TextTable;
 import dev.minos.scenario.internal.judge.service.Availability;
 import dev.minos.scenario.internal.judge.service.Availability.Scope;
 import dev.minos.scenario.internal.judge.service.Availability.Share;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The terminal's comparison of the read modes over one run or several: staleness, latency and availability. */
@@ -57,14 +56,7 @@ final class ModeTable {
             scopes.forEach(scope -> cells.add(share(mode, scope).text(scope)));
             rows.add(cells);
         }
-        String format = IntStream.range(0, head.size())
-                .mapToObj(column -> (column == 0 ? "%-" : "%")
-                        + rows.stream()
-                                .mapToInt(row -> row.get(column).length())
-                                .max()
-                                .orElseThrow() + "s")
-                .collect(Collectors.joining("  "));
-        return rows.stream().map(row -> format.formatted(row.toArray())).toList();
+        return TextTable.lines(rows, column -> column > 0);
     }
 
     /** Returns the modes in the order of each result. A mode that earlier results lack goes before the next one that they have. */

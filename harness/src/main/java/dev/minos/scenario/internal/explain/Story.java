@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.explain;
 
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.internal.describe.TextTable;
 import dev.minos.scenario.internal.judge.failure.FailureKind;
 import dev.minos.scenario.internal.judge.mode.AnomalyText;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
@@ -151,9 +152,7 @@ public record Story(String title, String expected, String summary, List<Line> li
 
     /** Returns the lines as text, each after its time. */
     public List<String> text() {
-        int width = lines.stream().mapToInt(line -> line.time().length()).max().orElse(0);
-        return lines.stream()
-                .map(line -> " ".repeat(width - line.time().length()) + line.time() + "  " + line.text)
-                .toList();
+        return TextTable.lines(
+                lines.stream().map(line -> List.of(line.time(), line.text)).toList(), column -> column == 0);
     }
 }
