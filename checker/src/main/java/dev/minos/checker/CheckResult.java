@@ -1,6 +1,7 @@
 package dev.minos.checker;
 
 import dev.minos.checker.KeyResult.Opinion;
+import dev.minos.checker.internal.text.Phrases;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -126,7 +127,7 @@ public final class CheckResult {
             return this;
         }
         List<String> counts = new ArrayList<>();
-        String total = " of " + keys.size() + (keys.size() == 1 ? " key" : " keys");
+        String total = " of " + Phrases.count(keys.size(), "key");
         for (Opinion opinion : Opinion.values()) {
             long count = keys.stream().filter(key -> key.knossos() == opinion).count();
             if (count > 0 || opinion == Opinion.AGREED || opinion == Opinion.OUT_OF_TIME) {

@@ -2,6 +2,7 @@ package dev.minos.bugs;
 
 import static net.bytebuddy.matcher.ElementMatchers.named;
 
+import dev.minos.scenario.internal.describe.Plural;
 import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.asm.Advice;
 import net.bytebuddy.description.method.MethodDescription;
@@ -53,6 +54,6 @@ public record Place(String type, String method, int parameters) {
 
     @Override
     public String toString() {
-        return type + "." + method + " with " + parameters + (parameters == 1 ? " parameter" : " parameters");
+        return type + "." + method + " with " + Plural.count(parameters, "parameter");
     }
 }

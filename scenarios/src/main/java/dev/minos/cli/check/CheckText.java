@@ -8,6 +8,7 @@ import dev.minos.checker.internal.text.Phrases;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.internal.describe.Plural;
 import dev.minos.scenario.internal.explain.ViolationText;
 import dev.minos.scenario.internal.judge.mode.AnomalyText;
 import dev.minos.scenario.internal.judge.verdict.ModeStatus;
@@ -121,7 +122,7 @@ public record CheckText(PrintWriter out) {
                 found.stream().map(Counterexample::key).distinct().skip(1).toList();
         if (!others.isEmpty()) {
             String names = AnomalyText.first(others.stream().map(Phrases::wholeKey), KEYS_NAMED);
-            printCut("    and " + others.size() + (others.size() == 1 ? " more key: " : " more keys: ") + names);
+            printCut("    and " + Plural.count(others.size(), "more key") + ": " + names);
         }
     }
 
@@ -171,7 +172,7 @@ public record CheckText(PrintWriter out) {
     }
 
     static String count(long n, String noun) {
-        return digits(n) + " " + noun + (n == 1 ? "" : "s");
+        return digits(n) + " " + Plural.noun(n, noun);
     }
 
     static String digits(long n) {

@@ -12,6 +12,7 @@ import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
 import dev.minos.checker.internal.dispatch.RegisterCheck;
 import dev.minos.checker.internal.doubt.Trials;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -167,7 +168,7 @@ final class ViolatedKey {
             String good = ofInvariant ? "valid" : "linearizable";
             return others == 0
                     ? "the history is " + good
-                    : "this key is " + good + ", but not " + others + (others == 1 ? " other key" : " other keys");
+                    : "this key is " + good + ", but not " + Phrases.count(others, "other key");
         }
     }
 }

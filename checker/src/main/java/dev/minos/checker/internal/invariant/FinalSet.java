@@ -147,7 +147,7 @@ public final class FinalSet implements Invariant {
                         + named(lost.keySet()) + ")");
             }
             if (!unexpected.isEmpty()) {
-                faults.add("contains " + unexpected.size() + (unexpected.size() == 1 ? " element" : " elements")
+                faults.add("contains " + Phrases.count(unexpected.size(), "element")
                         + " that no operation added (unexpected: " + named(unexpected) + ")");
             }
             return new Counterexample(

@@ -6,6 +6,7 @@ import dev.minos.checker.internal.invariant.CounterBounds;
 import dev.minos.checker.internal.invariant.Invariant;
 import dev.minos.checker.internal.invariant.Tally;
 import dev.minos.checker.internal.model.CounterModel;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -156,14 +157,14 @@ public final class FinalCounter implements Invariant {
             StringBuilder sentence = new StringBuilder(
                             Proof.name(history, read) + ", a final read, returned " + returned)
                     .append(initial.signum() == 0 ? ", but " : ", but the counter began at " + initial + ", ")
-                    .append("the sum of " + Proof.count(acknowledged.length, "acknowledged add"))
+                    .append("the sum of " + Phrases.count(acknowledged.length, "acknowledged add"))
                     .append(" is " + sum(acknowledged.length));
             if (hidden > 0) {
                 proof.startingAt(initial.add(sum(hidden)).toString());
                 sentence.append(" (" + sum(hidden) + " from " + hidden + " not shown)");
             }
             int unlisted = indeterminate.length - INDETERMINATE_SHOWN;
-            String others = Proof.count(indeterminate.length, "indeterminate add")
+            String others = Phrases.count(indeterminate.length, "indeterminate add")
                     + (unlisted > 0 ? " (" + unlisted + " not shown)" : "");
             if (indeterminate.length == 0) {
                 sentence.append(", and no add is indeterminate");

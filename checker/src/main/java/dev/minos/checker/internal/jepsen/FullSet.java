@@ -5,6 +5,7 @@ import dev.minos.checker.internal.invariant.FinalSet;
 import dev.minos.checker.internal.invariant.Invariant;
 import dev.minos.checker.internal.invariant.Tally;
 import dev.minos.checker.internal.jepsen.SetSweep.Element;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import java.util.Arrays;
@@ -66,7 +67,7 @@ public final class FullSet implements Invariant {
                 .filter(one -> !one.isStable() && one.knownBy != History.NONE)
                 .count();
         if (unchecked > 0 && !stable.isEmpty()) {
-            tally.warn("the last successful read began before " + Proof.count(unchecked, "element")
+            tally.warn("the last successful read began before " + Phrases.count(unchecked, "element")
                     + " had been acknowledged or seen, so a loss there would go unnoticed; end the test with a read");
         }
         return stable.isEmpty()

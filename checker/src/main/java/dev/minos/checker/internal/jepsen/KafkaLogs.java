@@ -14,6 +14,7 @@ import dev.minos.checker.internal.invariant.Tally;
 import dev.minos.checker.internal.invariant.UnfitDataException;
 import dev.minos.checker.internal.jepsen.KeyLog.Sighting;
 import dev.minos.checker.internal.order.IntList;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.column.ValueTable;
@@ -133,7 +134,7 @@ public final class KafkaLogs implements Invariant {
                 return violation;
             }
             if (untested > 0) {
-                return Result.unknown("no poll returned " + Proof.count(untested, "acknowledged message")
+                return Result.unknown("no poll returned " + Phrases.count(untested, "acknowledged message")
                         + ", and no later poll is marked as a final poll, which would prove a loss");
             }
             return acknowledged == 0 ? Result.unknown("no send was acknowledged") : Result.valid();

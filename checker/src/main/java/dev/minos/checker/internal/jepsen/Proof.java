@@ -43,11 +43,6 @@ final class Proof {
         return count == 1 ? "once" : count == 2 ? "twice" : count + " times";
     }
 
-    /** "1 add", "2 adds". */
-    static String count(long count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
-    }
-
     Result of(String anomaly, int culprit, String sentence) {
         Map<Integer, String> roles = new HashMap<>();
         facts.forEach((op, fact) -> roles.put(history.index(op), fact));

@@ -81,6 +81,11 @@ public final class Phrases {
                         : "");
     }
 
+    /** Returns the number and the noun, such as "1 key" or "2 keys". */
+    public static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
     /** Returns the line that stands for the operations with the role {@link #SETUP}. */
     public static String folded(int operations) {
         return operations + (operations == 1 ? " more operation leads" : " more operations lead") + " up to this state";

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.describe;
 
+import dev.minos.checker.internal.text.Phrases;
 import java.util.Locale;
 
 /** Writes a number with a noun whose plural ends in "s". */
@@ -8,7 +9,7 @@ public final class Plural {
 
     /** Returns the number and the noun, such as "1 key" or "1200 keys". */
     public static String count(long number, String noun) {
-        return number + " " + noun(number, noun);
+        return Phrases.count(number, noun);
     }
 
     /** Returns the number with thousands separators and the noun, such as "1,200 keys". */

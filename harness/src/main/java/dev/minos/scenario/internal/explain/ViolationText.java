@@ -6,6 +6,7 @@ import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.internal.describe.Plural;
 import dev.minos.scenario.internal.describe.Reason;
 import dev.minos.scenario.internal.judge.mode.AnomalyText;
 import dev.minos.scenario.internal.judge.mode.BoundCheck;
@@ -102,19 +103,18 @@ public final class ViolationText {
         if (stale == null || stale.reads() == 0) {
             return "";
         }
-        String reads = String.format(Locale.ROOT, "%,d read%s", stale.reads(), stale.reads() == 1 ? "" : "s");
+        String reads = Plural.groupedCount(stale.reads(), "read");
         if (stale.stale() == 0) {
             return "None of " + reads + " was stale.";
         }
         return String.format(
                 Locale.ROOT,
-                "%,d of %s %s stale, by up to %s and %,d version%s.",
+                "%,d of %s %s stale, by up to %s and %s.",
                 stale.stale(),
                 reads,
                 stale.stale() == 1 ? "was" : "were",
                 Phrases.duration(Math.round(stale.maxMillis() * 1e6)),
-                stale.maxVersions(),
-                stale.maxVersions() == 1 ? "" : "s");
+                Plural.groupedCount(stale.maxVersions(), "version"));
     }
 
     /** Returns the anomalies of one mode, and its details except the hidden ones. */

@@ -1,10 +1,10 @@
 package dev.minos.scenario.internal.shrink;
 
 import dev.minos.fault.CannotInjectException;
-import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.describe.Plural;
 import dev.minos.scenario.internal.describe.Reason;
 import dev.minos.scenario.internal.execute.ScenarioRun;
 import dev.minos.scenario.internal.execute.WarmCluster;
@@ -149,7 +149,7 @@ final class ClusterTrials implements Trials, AutoCloseable {
                 Outcome outcome = outcome(result);
                 Trial trial = measured(outcome, result);
                 if (outcome == Outcome.NO_FAILURE || isTrial) {
-                    Trees.remove(directory);
+                    RunDirectory.delete(directory);
                 } else if (outcome == Outcome.SAME_FAILURE) {
                     failed.put(candidate, result);
                     lastFailed = result;
@@ -227,7 +227,7 @@ final class ClusterTrials implements Trials, AutoCloseable {
                         what,
                         runs,
                         candidate.size(),
-                        candidate.size() == 1 ? "fault" : "faults",
+                        Plural.noun(candidate.size(), "fault"),
                         candidate.time().toMillis() / 1e3,
                         candidate.widenings().stream()
                                 .map(change -> ", " + change.text())

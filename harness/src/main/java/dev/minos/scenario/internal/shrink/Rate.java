@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.shrink;
 
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.describe.Plural;
 import dev.minos.scenario.internal.judge.failure.FailureKind;
 import dev.minos.scenario.internal.judge.stored.RecordedRun;
 import dev.minos.scenario.internal.judge.verdict.RunVerdict;
@@ -35,8 +36,7 @@ public record Rate(int failed, int otherwise, int replays) {
             return "not replayed";
         }
         return (failed == 0 ? "not reproduced in " : "reproduced in " + failed + " of ")
-                + replays
-                + (replays == 1 ? " replay" : " replays")
+                + Plural.count(replays, "replay")
                 + (otherwise == 0 ? "" : " (" + otherwise + " failed in another way)");
     }
 
@@ -88,7 +88,7 @@ public record Rate(int failed, int otherwise, int replays) {
                 replays,
                 100 * lowerBound(),
                 passesNeeded(),
-                passesNeeded() == 1 ? "replay" : "replays");
+                Plural.noun(passesNeeded(), "replay"));
     }
 
     /** Returns the chance that the next replay fails, which is one half if there was no replay yet. */

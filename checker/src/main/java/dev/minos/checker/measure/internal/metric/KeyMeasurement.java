@@ -8,6 +8,7 @@ import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.normal.Finding.Answer;
 import dev.minos.checker.internal.normal.KeyHistory;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.checker.measure.Relaxation;
 import dev.minos.checker.measure.Sequential;
 import dev.minos.checker.measure.VersionBounds;
@@ -129,14 +130,13 @@ final class KeyMeasurement {
             return null;
         }
         if (missed > 0) {
-            String missedVersions = missed == 1 ? " version" : " versions";
             String more = atLeast > 1 + missed
                     ? ", and no order explains the others with " + (atLeast - 1) + " versions"
                     : "";
             return new Evidence(
                     key.name(),
                     reads.operationsOf(worst),
-                    "the read at index " + reads.indexOf(worst) + " missed " + missed + missedVersions + more);
+                    "the read at index " + reads.indexOf(worst) + " missed " + Phrases.count(missed, "version") + more);
         }
         String few = atLeast == 2 ? "the latest version alone" : "the " + (atLeast - 1) + " latest versions";
         return key.evidence("no order explains what was read with " + few);
