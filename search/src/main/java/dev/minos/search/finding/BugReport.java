@@ -96,13 +96,15 @@ public record BugReport(LocatedFinding located, String system, String minos, Str
         Entry.Account account = finding.details().account();
         Path home = located.scenario().resolveSibling("");
         String file = String.valueOf(located.scenario().getFileName());
-        String description = systemFile();
-        String store = description
-                .lines()
-                .filter(line -> line.startsWith("name: "))
-                .map(line -> line.substring("name: ".length()))
-                .findFirst()
-                .orElse(system);
+        Path copy = new RunDirectory(located.run()).system();
+        String description = "";
+        String store = system;
+        if (Files.exists(copy)) {
+            String text = YamlMap.textOf(copy);
+            YamlMap yaml = YamlMap.parse(copy.toString(), text);
+            description = systemFile(text, yaml);
+            store = yaml.has("name") ? yaml.text("name") : system;
+        }
         return """
                 # %s
 
@@ -171,16 +173,10 @@ public record BugReport(LocatedFinding located, String system, String minos, Str
     }
 
     /**
-     * Returns the run's copy of the system file, with the paths that it had, or an empty text. The copy masks the known
+     * Returns the run's copy of the system file, with the paths that it had. The copy masks the known
      * secrets. A summary is meant to be published, so its command also masks whatever could be one.
      */
-    private String systemFile() throws IOException {
-        Path file = new RunDirectory(located.run()).system();
-        if (!Files.exists(file)) {
-            return "";
-        }
-        String text = YamlMap.textOf(file);
-        YamlMap yaml = YamlMap.parse(file.toString(), text);
+    private String systemFile(String text, YamlMap yaml) throws IOException {
         if (yaml.has("command")) {
             text = COMMAND.matcher(text)
                     .replaceFirst(Matcher.quoteReplacement(
