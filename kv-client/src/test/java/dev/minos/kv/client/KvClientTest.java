@@ -135,7 +135,7 @@ final class KvClientTest {
             assertEquals(5, keys.size(), keys::toString);
             assertEquals(1, keys.subList(0, 4).stream().distinct().count(), keys::toString);
             assertFalse(keys.get(4).equals(keys.get(3)), keys::toString);
-            assertTrue(keys.get(4).matches("[0-9a-f]{16}-1:2"), keys::toString);
+            assertTrue(keys.get(4).matches("[0-9a-f]{16}-1:65"), keys::toString);
         }
     }
 

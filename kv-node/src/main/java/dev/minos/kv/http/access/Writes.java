@@ -1,11 +1,10 @@
 package dev.minos.kv.http.access;
 
-import dev.minos.kv.http.response.PacedResponses;
-import java.util.concurrent.Executor;
 import dev.minos.kv.http.Limits;
 import dev.minos.kv.http.request.BadRequestException;
 import dev.minos.kv.http.request.Conditions;
 import dev.minos.kv.http.request.ServerJson;
+import dev.minos.kv.http.response.PacedResponses;
 import dev.minos.kv.http.response.Replies;
 import dev.minos.kv.http.response.ValueResponses;
 import dev.minos.kv.raft.KeyGroups;
@@ -32,6 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

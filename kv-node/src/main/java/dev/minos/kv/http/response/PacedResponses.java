@@ -1,10 +1,10 @@
 package dev.minos.kv.http.response;
 
-import org.xnio.XnioIoThread;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.Executor;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.xnio.XnioIoThread;
 
 /**
  * Sends the responses to a burst of writes in portions. An I/O thread reads its sockets only when it has no task left, so it

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * a time, and a client has as many lanes as it ever had writes at once. Any thread.
  */
 public final class Lanes {
+    /** A node rewrites all that it remembers of a session with each write. After such a step, that is only the latest write. */
+    private static final int STEP = 64;
+
     private final ConcurrentLinkedDeque<Lane> free = new ConcurrentLinkedDeque<>();
 
     /** Null until the first write, so that a process that only reads does not load the security providers. */
@@ -21,14 +24,14 @@ public final class Lanes {
     /** One session; used by one write at a time. */
     public static final class Lane {
         private final String session;
-        private long sequence;
+        private long sequence = 1 - STEP;
 
         private Lane(String session) {
             this.session = session;
         }
 
         public String nextKey() {
-            sequence++;
+            sequence += STEP;
             return session + ":" + sequence;
         }
     }
