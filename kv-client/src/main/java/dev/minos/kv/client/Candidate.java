@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One contender for the key of a lock or an election. Whoever creates that key holds it, as in every earlier release, so
+ * One contender for the key of a lock or an election. The client that creates that key holds it, in every release, so
  * the queue decides only whose turn it is to try. One thread.
  *
  * <p>A waiter has a ticket, which is a key attached to its lease. Tickets are ordered by version, and then by key. A waiter
@@ -115,7 +115,7 @@ final class Candidate implements AutoCloseable {
             queue = below.equals(queue) ? null : below;
             return tickets();
         }
-        // Anybody can write a key there, but only one with a lease is certain to go.
+        // Any client can write a key there, but only one with a lease is certain to go.
         return tickets.stream()
                 .filter(entry -> entry.lease() != 0)
                 .sorted(ORDER)
