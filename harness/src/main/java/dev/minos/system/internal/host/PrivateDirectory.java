@@ -54,7 +54,10 @@ public final class PrivateDirectory implements Closeable {
         }
         Files.createDirectories(run);
         PrivateDirectory made = new PrivateDirectory(run, Files.createTempDirectory(TEMPORARY, PREFIX), secrets);
-        Files.writeString(made.note(), "The nodes' files that may have secrets are in\n" + made.root + "\n");
+        Files.writeString(
+                made.note(),
+                "The nodes' files that may have secrets are in this directory. Delete it after the run.\n" + made.root
+                        + "\n");
         return made;
     }
 
