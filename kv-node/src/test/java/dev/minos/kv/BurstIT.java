@@ -1,5 +1,4 @@
 package dev.minos.kv;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,8 +17,10 @@ import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Sends a young cluster a burst of each kind of write in turn, each request on a connection of its own. */
+@Isolated
 final class BurstIT {
     private static final int REQUESTS = 3000;
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -40,7 +41,7 @@ final class BurstIT {
     @Test
     @TakesLong
     void smallWritesShareEntriesAndNoneIsIndeterminate(@TempDir Path directory) throws Exception {
-        try (TestCluster cluster = servers(directory)) {
+        try (TestCluster cluster = servers(directory, "5s")) {
             List<String> leases = shared(cluster, REQUESTS, i -> new Request("POST /lease?ttl=1h", ""))
                     .field("lease");
             assertEquals(leases.size(), leases.stream().distinct().count());
@@ -71,15 +72,17 @@ final class BurstIT {
     @Test
     @TakesLong
     void aNodeRefusesDefinitelyWhatItCannotFinishInTime(@TempDir Path directory) throws Exception {
-        try (TestCluster cluster = servers(directory, "--write-timeout", "3s")) {
+        try (TestCluster cluster = servers(directory, "3s")) {
             Outcome outcome = burst(cluster, 2 * REQUESTS, i -> new Request("PUT /key/same", "1"));
 
             assertFalse(outcome.bodies().isEmpty());
         }
     }
 
-    private static TestCluster servers(Path directory, String... flags) throws Exception {
-        TestCluster cluster = TestCluster.prepare(directory, 3, flags);
+    /** The election timeout allows for a machine on which the three nodes and the test share two cores. */
+    private static TestCluster servers(Path directory, String writeTimeout) throws Exception {
+        TestCluster cluster =
+                TestCluster.prepare(directory, 3, "--write-timeout", writeTimeout, "--election-timeout", "1s..3s");
         cluster.ids().forEach(id -> cluster.node(id).runAsServer());
         return cluster.start();
     }
