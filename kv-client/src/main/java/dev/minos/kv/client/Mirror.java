@@ -1,6 +1,7 @@
 package dev.minos.kv.client;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
@@ -125,9 +126,16 @@ public final class Mirror implements AutoCloseable {
     /**
      * Returns a key's value in the present state, or empty if it is absent. It copies nothing, and throws as {@link #snapshot}
      * does. Two calls may see different states.
+     *
+     * @throws IllegalArgumentException if the key does not begin with the mirror's prefix
      */
     public Optional<Bytes> value(String key) {
         Bytes wanted = Bytes.of(key);
+        if (wanted.size() < prefix.size()
+                || !Bytes.of(Arrays.copyOf(wanted.toArray(), prefix.size())).equals(prefix)) {
+            throw new IllegalArgumentException(
+                    "the key " + wanted + " does not begin with the mirror's prefix " + prefix);
+        }
         synchronized (lock) {
             if (failure != null) {
                 throw failure;

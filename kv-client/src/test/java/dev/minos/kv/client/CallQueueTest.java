@@ -1,6 +1,7 @@
 package dev.minos.kv.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -91,6 +92,19 @@ final class CallQueueTest {
                 KvException failure = assertInstanceOf(KvException.class, failures.get(i));
                 assertEquals(!sent.contains("PUT /key/held" + i), failure.isDefinite(), failure::getMessage);
             }
+        }
+    }
+
+    @Test
+    void aCallThatWasNeverSentBlamesNoCluster() throws Exception {
+        try (FakeNode node = new FakeNode().then(200, "{\"version\":1}", "Minos-Cluster", "only");
+                KvClient client = KvClient.connect(node.address())) {
+            client.put("sent", "v");
+            Thread.currentThread().interrupt();
+            KvException failure = assertThrows(UnavailableException.class, () -> client.put("unsent", "v"));
+
+            assertTrue(Thread.interrupted());
+            assertFalse(String.valueOf(failure.getMessage()).contains("cluster"), failure::getMessage);
         }
     }
 

@@ -109,6 +109,7 @@ final class RegistryIT {
         try (KvClient service = client(FOLDER)) {
             mirror = service.mirror("folder/flags/");
             assertEquals(Optional.empty(), mirror.value("folder/flags/a"));
+            assertThrows(IllegalArgumentException.class, () -> mirror.value("a"));
             kv.put("folder/flags/a", large);
             Await.until("the change", () -> mirror.value("folder/flags/a").equals(Optional.of(Bytes.of(large))));
         }

@@ -86,7 +86,10 @@ public final class ExpectedCluster {
 
     /** An addition to the message of a failed request; empty unless an endpoint is in another cluster than this one. */
     public String conflict(String cluster) {
-        if (named.values().stream().allMatch(cluster::equals)) {
+        // A request that was never sent has no cluster.
+        if (cluster.equals(UNKNOWN)
+                ? Set.copyOf(named.values()).size() < 2
+                : named.values().stream().allMatch(cluster::equals)) {
             return "";
         }
         return "; the endpoints are not all in " + (cluster.equals(UNKNOWN) ? "one cluster" : "cluster " + cluster)
