@@ -120,9 +120,9 @@ final class NodeMainTest {
 
     @Test
     void dataOfALaterReleaseIsRefused() throws IOException {
-        Files.writeString(directory.resolve("node.properties"), "format=5\nid=n1\n");
+        Files.writeString(directory.resolve("node.properties"), "format=99\nid=n1\n");
         assertEquals(65, run("--id", "n1", "--data", directory.toString(), "--http", free(), "--raft", free()));
-        assertSays("has format 5");
+        assertSays("has format 99");
     }
 
     private static String free() {
